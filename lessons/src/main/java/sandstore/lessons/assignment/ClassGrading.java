@@ -2,6 +2,8 @@
 package sandstore.lessons.assignment;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Streams;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -9,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +26,8 @@ import sandstore.lessons.grade.Item;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.SharedWork;
+import sandstore.lessons.grade.Submission;
+import sandstore.lessons.work.Student;
 import sandstore.wire.text.English;
 
 /** Grades the files of a class, and gives each student one row. */
@@ -47,9 +53,22 @@ final class ClassGrading {
     List<StudentFiles> students = owners.students();
     List<Upload> uploads =
         students.stream().flatMap(files -> files.toGrade().stream()).distinct().toList();
+    SetMultimap<Submission, Student> ids =
+        Multimaps.newSetMultimap(new IdentityHashMap<>(), HashSet::new);
+    for (StudentFiles files : students) {
+      files
+          .toGrade()
+          .forEach(upload -> upload.submission().ifPresent(one -> ids.putAll(one, files.ids())));
+    }
+    Grader.Decided decided =
+        (submission, item, program) ->
+            DecidedItem.isDecided(
+                item, program, decisions.of(Decision.Kind.POINTS, ids.get(submission)));
     Streams.forEachPair(
         uploads.stream(),
-        grader.grade(Lists.transform(uploads, Upload::handIn), _ -> assignment.items()).stream(),
+        grader
+            .grade(Lists.transform(uploads, Upload::handIn), _ -> assignment.items(), decided)
+            .stream(),
         results::put);
     sorted = owners;
     return rows(owners);

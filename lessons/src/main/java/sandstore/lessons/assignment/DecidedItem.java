@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.grade.Item;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.ItemResult.Share;
@@ -64,6 +65,15 @@ final class DecidedItem {
                               .formatted(share.reason(), earlier.get().value()));
                 })
                 .toList());
+  }
+
+  /** Whether one of a student's lines gives the points of the whole item for this program. */
+  static boolean isDecided(Item item, ItemResult.Fingerprint program, List<DecisionFile.Line> own) {
+    List<String> whole = Decision.normalized(List.of(item.title(), Decision.ALL));
+    List<String> works = List.of(Decision.ANY, Decision.keyOf(List.of(program.hash())));
+    return own.stream()
+        .map(line -> line.decision().subject())
+        .anyMatch(subject -> subject.subList(1, 3).equals(whole) && works.contains(subject.get(3)));
   }
 
   /** The share with this name, or {@link Decision#ALL}, if the words name this item. */

@@ -34,6 +34,7 @@ import sandstore.lessons.grade.GradingLimits;
 import sandstore.lessons.grade.Item;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
+import sandstore.lessons.grade.ProgramItem;
 import sandstore.lessons.grade.SavedVerdicts;
 import sandstore.lessons.grade.SubmissionDraft;
 import sandstore.lessons.page.MarkdownText;
@@ -141,7 +142,16 @@ record StudentActions(CommandContext context) {
     GradingLimits limits = new GradingLimits(context, Duration.ofHours(1), allowances, List.of());
     leaveLesson();
     requireConsent(context.inFront(), assignment.items());
-    new StudentActions(context.inFront()).show(assignment, Optional.of(limits), List.of());
+    StudentActions own = new StudentActions(context.inFront());
+    own.show(assignment, Optional.of(limits), own.programFiles(assignment));
+  }
+
+  private List<String> programFiles(Assignment assignment) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (ProgramItem item : Iterables.filter(assignment.items(), ProgramItem.class)) {
+      lines.addAll(item.describeFiles(context));
+    }
+    return lines;
   }
 
   /** The folder of an assignment may have come with programs that the student has never seen. */
@@ -343,6 +353,7 @@ record StudentActions(CommandContext context) {
         .sizes()
         .forEach((file, size) ->
             text.add(TextTable.row("%11s  %s", ByteSizes.of(size), Style.sanitize(file))));
+    text.addAll(own.programFiles(assignment));
     text.add(
         Style.DIM.of(
             "The .rec files have your id, your answers and hints, and the events of your clusters."));

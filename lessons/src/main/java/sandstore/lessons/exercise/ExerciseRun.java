@@ -27,6 +27,8 @@ import sandstore.wire.program.ProgramLauncher;
  * its own.
  */
 record ExerciseRun(CommandContext context, Exercise exercise) {
+  private static final String IMPOSSIBLE = "with this rule, a client got an impossible answer";
+
   /** Returns why the rule fails; empty if it passes. */
   Optional<String> judge(ProgramLauncher programs, String source)
       throws IOException, InterruptedException {
@@ -53,6 +55,8 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
           if (problem.isPresent()) {
             if (lab.cluster().isEmpty()) {
               launcher.reportObstacle("its cluster did not start");
+            } else if (!problem.get().equals(IMPOSSIBLE)) {
+              launcher.reportSlowness();
             }
             return problem;
           }
@@ -79,7 +83,7 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
     CommandResult verdict = checker.play(new MarkedLine("check"));
     if (verdict.status() == 1) {
       picture.forEach(context::reply);
-      return Optional.of("with this rule, a client got an impossible answer");
+      return Optional.of(IMPOSSIBLE);
     }
     return stopped.or(() ->
         Optional.of("the checker gave no verdict: " + verdict.message())

@@ -3,9 +3,7 @@ package sandstore.lessons.exercise;
 
 import com.google.common.collect.Streams;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,26 +15,23 @@ import sandstore.lab.part.PartScore;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.lab.source.ProgramSources;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.ownraft.ExerciseFields;
 import sandstore.lessons.ownraft.SaveWatcher;
 import sandstore.lessons.work.PracticeProgress;
-import sandstore.wire.part.Interpreter;
 import sandstore.wire.part.PartKind;
 
 /** The actions of {@code exercise} for a part. The command {@code part} does the work. */
 record PartActions(CommandContext context, PartKind kind) {
-  /** The file of this part that was saved last, in any language. */
+  /** The main file of this part, in any language. */
   Optional<Path> file() {
-    return Stream.of(Interpreter.values())
-        .map(language -> context.local("./" + kind.word() + language.extension()))
-        .filter(Files::isRegularFile)
-        .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
+    return ProgramSources.newest(context.local("."), PartItem.mainFiles(kind));
   }
 
   /** 0 if there is no file. */
   long savedAt() {
-    return file().map(file -> file.toFile().lastModified()).orElse(0L);
+    return file().map(ProgramSources::savedAt).orElse(0L);
   }
 
   void run(String action, String language, boolean watch) throws IOException, InterruptedException {
@@ -78,7 +73,7 @@ record PartActions(CommandContext context, PartKind kind) {
                     "this folder has no file of the part " + kind.word(),
                     "exercise start " + kind.word()));
     while (true) {
-      SaveWatcher saves = new SaveWatcher(List.of(file));
+      SaveWatcher saves = new SaveWatcher(ProgramSources.pathsOf(file));
       AtomicBoolean reached = new AtomicBoolean();
       CommandResult end =
           context.run(

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.part.PartScore;
+import sandstore.lab.part.PartStarter;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -24,13 +25,23 @@ import sandstore.wire.part.PartKind;
 
 /** A part that must reach the goal of its exercise, as {@code part score} measures it. */
 public final class PartItem extends ProgramItem {
+  private final PartKind kind;
+
   public PartItem(PartKind kind) {
-    super(
-        kind.word(),
-        Stream.concat(Stream.of(Interpreter.values()).map(Interpreter::extension), Stream.of(".sh"))
-            .map(kind.word()::concat)
-            .toList(),
-        true);
+    super(kind.word(), mainFiles(kind), true);
+    this.kind = kind;
+  }
+
+  static List<String> mainFiles(PartKind kind) {
+    return Stream.concat(
+            Stream.of(Interpreter.values()).map(Interpreter::extension), Stream.of(".sh"))
+        .map(kind.word()::concat)
+        .toList();
+  }
+
+  @Override
+  protected boolean isCommon(ProgramFiles program) {
+    return program.isOneOf(PartStarter.all(kind));
   }
 
   @Override
@@ -57,7 +68,10 @@ public final class PartItem extends ProgramItem {
     }
     Optional<PartScore.Judged> verdict = find(replies, PartScore.Judged.class);
     if (verdict.filter(PartScore.Judged::reached).isPresent()) {
-      return ItemResult.of(Outcome.EARNED, "").with(program.fingerprint(name()));
+      return ItemResult.of(Outcome.EARNED, "");
+    }
+    if (verdict.isPresent() && kind != PartKind.PLACEMENT) { // the other goals depend on time
+      folder.launcher().reportSlowness();
     }
     String reason =
         verdict

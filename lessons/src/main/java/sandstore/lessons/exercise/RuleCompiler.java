@@ -16,6 +16,7 @@ import sandstore.wire.program.ProgramLauncher;
 /** Compiles a learner's rule with the {@code javac} beside the Java of the nodes. */
 record RuleCompiler(Path javac) {
   private static final int MAX_LINES_SHOWN = 18;
+  private static final int ERROR_IN_SOURCE = 1;
 
   /**
    * Finds the compiler.
@@ -56,7 +57,11 @@ record RuleCompiler(Path javac) {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     try (LaunchedProgram compiler = launcher.start(builder)) {
-      if (compiler.process().waitFor() != 0) {
+      int status = compiler.process().waitFor();
+      if (status != 0) {
+        if (status != ERROR_IN_SOURCE) {
+          launcher.reportObstacle("javac ended with exit status " + status);
+        }
         Stream<String> errors =
             new String(Files.readAllBytes(log), UTF_8)
                 .lines()

@@ -20,6 +20,11 @@ public final class RuleItem extends ProgramItem {
   }
 
   @Override
+  protected boolean isCommon(ProgramFiles program) {
+    return true;
+  }
+
+  @Override
   protected ItemResult judge(
       CommandContext context, GradingFolder folder, ProgramFiles program, String main)
       throws IOException, InterruptedException {

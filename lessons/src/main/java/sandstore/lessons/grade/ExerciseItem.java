@@ -43,7 +43,7 @@ public abstract class ExerciseItem implements Item {
   /** Adds the work itself to the draft, or as lines to its notes. */
   protected abstract void collect(SubmissionDraft draft, List<String> notes) throws IOException;
 
-  /** Reads work that belongs to its student, who has not seen the solution. */
+  /** Reads work that belongs to its student. It runs no program. */
   protected abstract ItemReading read(Submission submission, WorkNotes notes)
       throws IOException, UngradableException;
 
@@ -61,8 +61,11 @@ public abstract class ExerciseItem implements Item {
     if (notes.isEmpty()) {
       return ItemResult.of(Outcome.OWED, "not handed in");
     }
-    return HelpTaken.in(notes.get().lines()).contains(new HelpTaken(name, HelpTaken.SOLUTION))
-        ? ItemResult.of(Outcome.MISSED, SOLUTION_SHOWN)
-        : read(submission, notes.get());
+    ItemReading reading = read(submission, notes.get());
+    if (!HelpTaken.in(notes.get().lines()).contains(new HelpTaken(name, HelpTaken.SOLUTION))) {
+      return reading;
+    }
+    ItemResult shown = ItemResult.of(Outcome.MISSED, SOLUTION_SHOWN);
+    return reading instanceof ItemReading.ProgramRun run ? shown.with(run.fingerprint()) : shown;
   }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.grade;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Futures;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -39,6 +39,9 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Gradi
   /** The reason of a program that has not run. */
   public static final String NOT_RUN = "this version of the program has not been tested";
 
+  private static final String DECIDED =
+      "the lab could not test this program, so the teacher has graded it";
+
   /** A cluster has several processes, and its timing decides a verdict. */
   private static final int PROCESSORS_PER_CLUSTER = 4;
 
@@ -51,9 +54,22 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Gradi
     R apply(T task) throws InterruptedException;
   }
 
+  /** The teacher's decisions, which spare the run of a program. */
+  public interface Decided {
+    /** Whether she has given the points of the whole item for this program. */
+    boolean test(Submission submission, Item item, ItemResult.Fingerprint program);
+  }
+
   /** The results of each hand-in, in the order of its items; none if it has no submission. */
   public List<List<ItemResult>> grade(
       List<HandIn> handIns, Function<Submission, List<? extends Item>> items)
+      throws InterruptedException {
+    return grade(handIns, items, (_, _, _) -> false);
+  }
+
+  /** The same, but a decided program runs only if the saved results are ignored. */
+  public List<List<ItemResult>> grade(
+      List<HandIn> handIns, Function<Submission, List<? extends Item>> items, Decided decided)
       throws InterruptedException {
     List<List<Job>> jobs =
         handIns.stream()
@@ -63,16 +79,28 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Gradi
                     .toList())
             .toList();
     int processors = Runtime.getRuntime().availableProcessors();
-    List<ItemReading> verdicts =
-        inParallel(jobs.stream().flatMap(List::stream).toList(), processors, "items", Grader::read);
-    Map<String, ItemResult> ran = new HashMap<>(run(verdicts, false, processors));
-    ran.putAll(run(verdicts, true, Math.max(1, processors / PROCESSORS_PER_CLUSTER)));
+    List<Job> all = jobs.stream().flatMap(List::stream).toList();
+    List<ItemReading> verdicts = inParallel(all, processors, "items", Grader::read);
+    List<ProgramRun> needed = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      Job job = all.get(i);
+      if (verdicts.get(i) instanceof ProgramRun run
+          && !(saved.reads() && decided.test(job.submission(), job.item(), run.fingerprint()))) {
+        needed.add(run);
+      }
+    }
+    Map<String, ItemResult> ran = new HashMap<>(run(needed, false, processors));
+    ran.putAll(run(needed, true, Math.max(1, processors / PROCESSORS_PER_CLUSTER)));
     Iterator<ItemResult> results =
         verdicts.stream()
             .map(verdict ->
                 switch (verdict) {
                   case ItemResult result -> result;
-                  case ProgramRun run -> Objects.requireNonNull(ran.get(run.digest()));
+                  case ProgramRun run ->
+                      Optional.ofNullable(ran.get(run.digest()))
+                          .or(() -> saved.find(run.digest()))
+                          .orElse(ItemResult.of(Outcome.UNKNOWN, DECIDED))
+                          .with(run.fingerprint());
                 })
             .iterator();
     return jobs.stream().map(own -> own.stream().map(_ -> results.next()).toList()).toList();
@@ -92,10 +120,10 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Gradi
     return ItemResult.of(Outcome.UNKNOWN, "not graded: " + Style.sanitize(ErrorText.of(problem)));
   }
 
-  private Map<String, ItemResult> run(List<ItemReading> verdicts, boolean onClusters, int threads)
+  private Map<String, ItemResult> run(List<ProgramRun> needed, boolean onClusters, int threads)
       throws InterruptedException {
     Map<String, ProgramRun> different = new LinkedHashMap<>();
-    for (ProgramRun run : Iterables.filter(verdicts, ProgramRun.class)) {
+    for (ProgramRun run : needed) {
       if (run.needsCluster() == onClusters) {
         different.putIfAbsent(run.digest(), run);
       }

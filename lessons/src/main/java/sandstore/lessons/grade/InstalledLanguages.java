@@ -1,20 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.grade;
 
+import com.google.common.collect.ImmutableSortedMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import sandstore.lab.CommandContext;
+import sandstore.lab.TrialFolder;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
+import sandstore.lab.text.ResourceText;
 import sandstore.lessons.grade.Toolchain.Output;
+import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.wire.part.Interpreter;
+import sandstore.wire.part.LineProgram;
+import sandstore.wire.part.ProgramException;
 import sandstore.wire.program.ProgramLauncher;
 
 /**
@@ -36,6 +45,16 @@ final class InstalledLanguages {
           "math/rand",
           "sort");
 
+  /** The first example of the contract. */
+  private static final String FIRST_STEP =
+      """
+      {"node":"node1","nodes":["node1","node2","node3"],"saved":{"term":0,"votedFor":null,"log":[]},\
+      "memory":{"role":"follower","commitIndex":0},"input":{"type":"timeout"}}\
+      """;
+
+  private static final Duration SKELETON_TIMEOUT = Duration.ofMinutes(3);
+
+  private final Set<ProgramLanguage> runSkeleton = ConcurrentHashMap.newKeySet();
   private final Map<Interpreter, Optional<Toolchain>> toolchains = new EnumMap<>(Interpreter.class);
   private final Set<List<String>> tested = new HashSet<>();
   private final Path goCache;
@@ -73,6 +92,38 @@ final class InstalledLanguages {
                       output.lines().stream().findFirst().orElse("status " + output.status()))));
     }
     tested.add(command);
+  }
+
+  /**
+   * A control run, after a program has failed: the lab's own skeleton must work in its language.
+   *
+   * @return why it does not; empty if it does
+   */
+  Optional<String> skeletonProblem(
+      ProgramLanguage language, CommandContext context, GradingLimits limits)
+      throws IOException, InterruptedException {
+    if (runSkeleton.contains(language)) {
+      return Optional.empty();
+    }
+    String text = ResourceText.of(ProgramLanguage.class, language.resource());
+    var skeleton = new ProgramFiles(ImmutableSortedMap.of(language.fileName(), text));
+    try (TrialFolder trial = TrialFolder.create(context.lab().settings(), "grade")) {
+      GradingFolder folder = GradingFolder.prepare(trial, limits, skeleton, language.fileName());
+      List<String> command = List.of("sh", "-c", language.command());
+      try (LineProgram program =
+          new LineProgram(
+              folder.launcher(), command, folder.work(), SKELETON_TIMEOUT, SKELETON_TIMEOUT)) {
+        var _ = program.exchange(FIRST_STEP, answer -> answer);
+      }
+      runSkeleton.add(language);
+      return Optional.empty();
+    } catch (ProgramException _) {
+      return Optional.of(
+          "the lab's own %s fails here too; install a newer %s"
+              .formatted(language.fileName(), language));
+    } catch (Toolchain.UnusableException e) {
+      return Optional.ofNullable(e.getMessage());
+    }
   }
 
   /**

@@ -10,9 +10,12 @@ public sealed interface ItemReading permits ItemResult, ItemReading.ProgramRun {
    * A program that must run.
    *
    * @param digest equal for runs that give the same result
+   * @param fingerprint of the program; each result of this run has it
    * @param needsCluster whether it starts nodes, whose timing other runs would disturb
    */
-  record ProgramRun(String digest, boolean needsCluster, Judge judge) implements ItemReading {}
+  record ProgramRun(
+      String digest, ItemResult.Fingerprint fingerprint, boolean needsCluster, Judge judge)
+      implements ItemReading {}
 
   /** Runs a program. An interrupt must end the program. */
   interface Judge {

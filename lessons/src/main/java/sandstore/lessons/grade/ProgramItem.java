@@ -4,23 +4,35 @@ package sandstore.lessons.grade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.TrialFolder;
 import sandstore.lab.consent.NamedProgram;
+import sandstore.lab.reply.Style;
+import sandstore.lab.source.ProgramSources;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.work.UngradableException;
 import sandstore.lessons.work.WorkNotes;
+import sandstore.ownraft.contract.ProgramLanguage;
+import sandstore.wire.program.MachineFaults;
 import sandstore.wire.text.English;
 
 /** An exercise whose work is a program in the student's working folder. */
 public abstract class ProgramItem extends ExerciseItem {
+  /** Begins the note that names the main file. */
+  static final String MAIN = "main ";
+
+  /** The kind of a fingerprint that honest students share, so it shows no copy. */
+  private static final String COMMON = "common program";
+
   private final List<String> mainFiles;
   private final boolean needsCluster;
 
@@ -44,6 +56,9 @@ public abstract class ProgramItem extends ExerciseItem {
       CommandContext context, GradingFolder folder, ProgramFiles program, String main)
       throws IOException, InterruptedException;
 
+  /** Whether students have this program without copying, as they have a skeleton. */
+  protected abstract boolean isCommon(ProgramFiles program);
+
   /** The line of the lab that tests this main file in the working folder. */
   protected String testLine(String main) {
     return "exercise run " + name();
@@ -54,14 +69,37 @@ public abstract class ProgramItem extends ExerciseItem {
     return true;
   }
 
-  /** The script, or else the file that the student saved last. */
   private Optional<Path> mainFile(CommandContext context) {
-    return mainFiles.stream()
-        .map(file -> context.local("./" + file))
-        .filter(Files::isRegularFile)
-        .max(
-            Comparator.comparing((Path file) -> ProgramFiles.isScript(file.toString()))
-                .thenComparingLong(file -> file.toFile().lastModified()));
+    return ProgramSources.newest(context.local("."), mainFiles);
+  }
+
+  /** Says which files of the working folder are the program, and which are not. */
+  public final List<String> describeFiles(CommandContext context) throws IOException {
+    Optional<Path> main = mainFile(context);
+    if (main.isEmpty()) {
+      return List.of();
+    }
+    Set<String> taken = ProgramFiles.read(main.get()).files().keySet();
+    ProgramSources sources = ProgramSources.of(main.get());
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        title() + " is " + English.and(sources.files().stream().filter(taken::contains).toList()));
+    List<String> leftOut =
+        Stream.concat(sources.files().stream(), sources.leftOut().stream())
+            .filter(file -> !taken.contains(file))
+            .toList();
+    if (!leftOut.isEmpty()) {
+      lines.add("  left out: " + English.and(leftOut));
+    }
+    if (leftOut.stream().anyMatch(mainFiles::contains)) {
+      lines.add("  of several main files, the one that you saved last counts");
+    }
+    if (!mainFiles.containsAll(leftOut)) {
+      lines.add(
+          "  a comment line \"%s FILE\" in your program adds a text file"
+              .formatted(ProgramSources.INCLUDE));
+    }
+    return lines.stream().map(Style::sanitize).toList();
   }
 
   @Override
@@ -90,8 +128,7 @@ public abstract class ProgramItem extends ExerciseItem {
                 () -> new UsageException("this folder has no file " + English.or(mainFiles)));
     String main = String.valueOf(file.getFileName());
     try (TrialFolder trial = TrialFolder.create(context.lab().settings(), "grade");
-        Lab lab =
-            GradingFolder.prepare(trial, limits, ProgramFiles.around(file), main).startLab()) {
+        Lab lab = GradingFolder.prepare(trial, limits, ProgramFiles.read(file), main).startLab()) {
       context.propagateFailure(lab.run(testLine(main), context::reply));
     } catch (Toolchain.UnusableException e) {
       throw new UsageException(e.getMessage() + "; nothing was run");
@@ -102,7 +139,8 @@ public abstract class ProgramItem extends ExerciseItem {
   protected final void collect(SubmissionDraft draft, List<String> notes) throws IOException {
     Optional<Path> main = mainFile(draft.context());
     if (main.isPresent()) {
-      ProgramFiles.around(main.get())
+      notes.add(MAIN + main.get().getFileName());
+      ProgramFiles.read(main.get())
           .files()
           .forEach((file, text) -> draft.add(folder() + file, text.getBytes(UTF_8)));
     }
@@ -117,15 +155,24 @@ public abstract class ProgramItem extends ExerciseItem {
   protected final ItemReading read(Submission submission, WorkNotes notes)
       throws IOException, UngradableException {
     ProgramFiles program = ProgramFiles.in(submission, folder());
+    // A submission without the note has one main file, or a script that starts another one.
     Optional<String> found =
         mainFiles.stream()
+            .flatMap(file -> Stream.of(file, SubmittedProgram.asMain(file)))
             .filter(program.files()::containsKey)
-            .max(Comparator.comparing(ProgramFiles::isScript));
+            .filter(file -> notes.lines().contains(MAIN + file))
+            .findFirst()
+            .or(() ->
+                mainFiles.stream()
+                    .filter(program.files()::containsKey)
+                    .max(Comparator.comparing(ProgramSources::isScript)));
     if (found.isEmpty()) {
       return ItemResult.of(Outcome.OWED, "there is no file " + English.or(mainFiles));
     }
+    ProgramFiles used = program.usedBy(found.get());
     return new ItemReading.ProgramRun(
-        program.digest(title()),
+        program.digest(title() + "\0" + found.get()),
+        used.fingerprint(isCommon(used) ? COMMON : ItemResult.Fingerprint.PROGRAM, name()),
         needsCluster,
         (context, limits) -> run(context, limits, program, found.get()));
   }
@@ -136,14 +183,25 @@ public abstract class ProgramItem extends ExerciseItem {
     context.requireRightToRunPrograms();
     try (TrialFolder trial = TrialFolder.create(context.lab().settings(), "grade")) {
       GradingFolder folder = GradingFolder.prepare(trial, limits, program, main);
+      long memoryKills = MachineFaults.memoryKills();
       ItemResult result = judge(context, folder, program, main);
       if (result.part(Outcome.EARNED) == 1) {
         return result;
       }
+      if (MachineFaults.memoryKills() > memoryKills) {
+        folder.launcher().reportObstacle("the machine ran out of memory");
+      }
+      MachineFaults.ofDisk(trial.path()).ifPresent(folder.launcher()::reportObstacle);
+      for (ProgramLanguage language : program.usedBy(main).languages()) {
+        limits
+            .languages()
+            .skeletonProblem(language, context, limits)
+            .ifPresent(folder.launcher()::reportObstacle);
+      }
       return folder
           .launcher()
           .obstacle()
-          .map(obstacle -> result.undecided("the limits of grading may be the cause: " + obstacle))
+          .map(obstacle -> result.undecided("the grading machine may be the cause: " + obstacle))
           .orElse(result)
           .shownBy("cd %s && lab -c \"exercise run %s --confined\"".formatted(folder(), name()));
     } catch (Toolchain.UnusableException e) {

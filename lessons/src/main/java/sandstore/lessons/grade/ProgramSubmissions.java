@@ -24,6 +24,7 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.local.LocalPaths;
 import sandstore.lab.reply.Style;
+import sandstore.lab.source.SourceFolder;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
@@ -66,7 +67,7 @@ public final class ProgramSubmissions {
         all.search(tree, "");
       }
       for (String link : tree.linkedFolders()) {
-        if (!ProgramFiles.TOOL_FILES.matcher(link + "/").find()) {
+        if (!SourceFolder.TOOL_FILES.matcher(link + "/").find()) {
           all.add(link + "/", new Found(null, FileTree.LINKED_FOLDER));
         }
       }
@@ -86,7 +87,7 @@ public final class ProgramSubmissions {
   /** The names of the files, by their folder. */
   private static SortedMap<String, List<String>> folders(FileTree tree) {
     return tree.names().stream()
-        .filter(name -> !ProgramFiles.TOOL_FILES.matcher(name).find())
+        .filter(name -> !SourceFolder.TOOL_FILES.matcher(name).find())
         .collect(
             Collectors.groupingBy(
                 name -> name.substring(0, name.lastIndexOf('/') + 1),

@@ -19,11 +19,10 @@ import sandstore.ownraft.contract.ProgramLanguage;
 /**
  * The source of one learner's program.
  *
- * @param command the line of {@code sh} that runs it in its folder. No submitted name is a part of
- *     it
+ * @param main the name of its main file
  * @param files texts with Unix line ends and no byte-order mark, by relative path
  */
-record SubmittedProgram(String command, Map<String, String> files) {
+record SubmittedProgram(String main, Map<String, String> files) {
   private static final Pattern READS_INPUT =
       Pattern.compile("(?i)stdin|System\\.in\\b|\\binput\\(");
 
@@ -34,7 +33,7 @@ record SubmittedProgram(String command, Map<String, String> files) {
 
   /** A program of one file. It gets the name of the skeleton. */
   static SubmittedProgram ofOne(ProgramLanguage language, String text) {
-    return new SubmittedProgram(language.command(), Map.of(language.fileName(), text));
+    return new SubmittedProgram(language.fileName(), Map.of(language.fileName(), text));
   }
 
   /**
@@ -60,17 +59,15 @@ record SubmittedProgram(String command, Map<String, String> files) {
         Map<String, String> renamed = new TreeMap<>(files);
         String main = Objects.requireNonNull(renamed.remove(name.get()));
         renamed.put(usual, main);
-        String command = files.size() == 1 ? language.command() : language.commandForSeveralFiles();
         return others > (READS_INPUT.matcher(main).find() ? 0 : 1)
             ? Optional.empty()
-            : Optional.of(
-                new SubmittedProgram(stem.equals("main") ? asMain(command) : command, renamed));
+            : Optional.of(new SubmittedProgram(usual, renamed));
       }
     }
     return Optional.empty();
   }
 
-  private static String asMain(String text) {
+  static String asMain(String text) {
     return text.replace("raft", "main").replace("Raft", "Main");
   }
 
@@ -78,10 +75,9 @@ record SubmittedProgram(String command, Map<String, String> files) {
   Submission asSubmissionOf(ProgramItem item) throws IOException {
     Map<String, byte[]> contents = new HashMap<>();
     files.forEach((name, text) -> contents.put(item.folder() + name, text.getBytes(UTF_8)));
-    if (files.size() > 1) {
-      contents.put(item.folder() + item.name() + ".sh", command.getBytes(UTF_8));
-    }
-    contents.put(Submission.notesOf(item), new WorkNotes(Student.NONE, List.of()).toBytes());
+    contents.put(
+        Submission.notesOf(item),
+        new WorkNotes(Student.NONE, List.of(ProgramItem.MAIN + main)).toBytes());
     return new Submission(
         FileTree.of(contents), "", Student.NONE, Optional.empty(), Submission.Cover.NONE);
   }

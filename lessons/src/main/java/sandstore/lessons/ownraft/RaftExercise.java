@@ -128,16 +128,15 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
 
   private void test(boolean watch) throws IOException, InterruptedException {
     context.requireRightToRunPrograms();
-    String command = folder().command(options);
-    List<Path> watched = watch ? folder().filesOf(command) : List.of();
-    if (watch && watched.isEmpty()) {
+    if (watch && folder().files(options).isEmpty()) {
       throw new UsageException(
           "--watch needs a command that names the file to watch", "--rules 'go run raft.go'");
     }
-    skeletonOf(command).ifPresent(context.consent()::rememberOwn);
-    context.consent().rememberOwnIn(folder().path(), command);
     while (true) {
-      SaveWatcher saves = new SaveWatcher(watched);
+      SaveWatcher saves = new SaveWatcher(watch ? folder().files(options) : List.of());
+      String command = folder().command(options);
+      folder().mainFile(options).ifPresent(context.consent()::rememberOwn);
+      context.consent().rememberOwnIn(folder().path(), command);
       Optional<String> problem = new RaftVerdict(context, options, folder(), command).judge();
       if (problem.isEmpty()) {
         String quoted = Style.sanitize(CommandLineParser.quoted(command));
@@ -161,14 +160,6 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     }
   }
 
-  /** The main file that a command runs, if the lab has chosen the command. */
-  private Optional<Path> skeletonOf(String command) {
-    return Stream.of(ProgramLanguage.values())
-        .filter(one -> List.of(one.command(), one.commandForSeveralFiles()).contains(command))
-        .map(folder()::file)
-        .findFirst();
-  }
-
   /**
    * The line that runs the program of a saved failure. That failure may come from another person,
    * together with a program that the user has never started.
@@ -181,7 +172,8 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
           .agreeingIf(options.runPrograms)
           .consent()
           .require(
-              "the saved failure", List.of(NamedProgram.inFile(skeletonOf(command).orElseThrow())));
+              "the saved failure",
+              List.of(NamedProgram.inFile(folder().mainFile(options).orElseThrow())));
     }
     return command;
   }
@@ -195,7 +187,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
       return "";
     }
     String command = folder().command(options);
-    NamedProgram program = NamedProgram.inFile(skeletonOf(command).orElseThrow());
+    NamedProgram program = NamedProgram.inFile(folder().mainFile(options).orElseThrow());
     if (context.consent().store().allows(program)) {
       return command;
     }

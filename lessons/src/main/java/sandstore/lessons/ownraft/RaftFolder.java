@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
@@ -15,6 +15,7 @@ import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputFolder;
 import sandstore.lab.output.OutputKind;
 import sandstore.lab.record.RecordingWriter;
+import sandstore.lab.source.ProgramSources;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
@@ -27,6 +28,7 @@ import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
 import sandstore.ownraft.search.RunStart;
 import sandstore.proto.Event;
+import sandstore.wire.text.English;
 
 /** The learner's working folder: the program, and the last failure. */
 public record RaftFolder(Path path) {
@@ -34,69 +36,53 @@ public record RaftFolder(Path path) {
   static final String RECORDING = "raft-failure.rec";
   private static final int MAX_SCRIPT_BYTES = 64 << 20;
 
-  /** The language of the skeleton that the learner saved last. */
-  private Optional<ProgramLanguage> newest() {
-    return Stream.of(ProgramLanguage.values())
-        .filter(language -> Files.isRegularFile(file(language)))
-        .max(Comparator.comparingLong(language -> file(language).toFile().lastModified()));
-  }
+  static final String START_SCRIPT = "raft.sh";
+  static final List<String> MAIN_FILES =
+      Stream.concat(
+              Stream.of(ProgramLanguage.values()).map(ProgramLanguage::fileName),
+              Stream.of(START_SCRIPT))
+          .toList();
 
   /** When the learner last saved a Raft, in milliseconds since 1970; 0 if there is none. */
   public long savedAt() {
-    return newest().map(language -> file(language).toFile().lastModified()).orElse(0L);
+    return ProgramSources.newest(path, MAIN_FILES).map(ProgramSources::savedAt).orElse(0L);
   }
 
   Path file(ProgramLanguage language) {
     return path.resolve(language.fileName());
   }
 
+  /** The main file of the learner's program; empty if {@code --rules} names the program. */
+  Optional<Path> mainFile(RaftOptions options) {
+    if (options.rules != null && !options.rules.isBlank()) {
+      return Optional.empty();
+    }
+    List<String> names = options.language().map(one -> List.of(one.fileName())).orElse(MAIN_FILES);
+    return Optional.of(
+        ProgramSources.newest(path, names)
+            .orElseThrow(() ->
+                new UsageException(
+                    "this folder has no " + English.or(names),
+                    "exercise start raft writes a skeleton; --rules COMMAND names another program")));
+  }
+
   /** The line that runs the learner's program. */
   String command(RaftOptions options) {
-    if (options.rules != null && !options.rules.isBlank()) {
-      return options.rules;
-    }
-    return options
-        .language()
-        .or(this::newest)
-        .filter(language -> Files.isRegularFile(file(language)))
-        .map(language ->
-            hasSeveralFiles(language) ? language.commandForSeveralFiles() : language.command())
-        .orElseThrow(() ->
-            new UsageException(
-                "this folder has no "
-                    + options
-                        .language()
-                        .map(ProgramLanguage::fileName)
-                        .orElse("raft.py, Raft.java, raft.mjs or raft.go"),
-                "exercise start raft writes a skeleton; --rules COMMAND names another program"));
+    return mainFile(options)
+        .map(main -> ProgramSources.of(main).command())
+        .orElseGet(() -> Objects.requireNonNull(options.rules));
   }
 
-  /** The files of the other exercises are Java too, and do not count. */
-  private boolean hasSeveralFiles(ProgramLanguage language) {
-    return sources(language).filter(file -> !file.toString().endsWith("Rule.java")).count() > 1;
-  }
-
-  private Stream<Path> sources(ProgramLanguage language) {
-    return Stream.ofNullable(path.toFile().list())
-        .flatMap(Stream::of)
-        .filter(name -> ProgramLanguage.ofFile(name).equals(Optional.of(language)))
-        .map(path::resolve);
-  }
-
-  /**
-   * The files that a command names. For a skeleton, these are all files of its language in this
-   * folder.
-   */
-  List<Path> filesOf(String command) {
-    for (ProgramLanguage language : ProgramLanguage.values()) {
-      if (command.equals(language.commandForSeveralFiles())) {
-        return sources(language).toList();
-      }
-    }
-    return CommandLineParser.parse(command).stream()
-        .flatMap(statement -> statement.words().stream())
-        .map(word -> path.resolve(word.text()))
-        .filter(Files::isRegularFile)
+  /** The files of the learner's program, or of the programs that {@code --rules} names. */
+  List<Path> files(RaftOptions options) {
+    return mainFile(options)
+        .map(Stream::of)
+        .orElseGet(() ->
+            CommandLineParser.parse(command(options)).stream()
+                .flatMap(statement -> statement.words().stream())
+                .map(word -> path.resolve(word.text()))
+                .filter(Files::isRegularFile))
+        .flatMap(main -> ProgramSources.pathsOf(main).stream())
         .toList();
   }
 

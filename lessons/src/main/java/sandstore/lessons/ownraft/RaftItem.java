@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
+import sandstore.lab.source.ProgramSources;
 import sandstore.lessons.grade.GradingFolder;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
@@ -26,20 +27,13 @@ import sandstore.wire.part.ProgramException;
 
 /** A student's Raft. Each stage is one share, and the first failure ends the search. */
 public final class RaftItem extends ProgramItem {
-  private static final String SCRIPT = "raft.sh";
   private static final int MAX_LEADS = 3;
 
   private final List<RaftStage> stages;
   private final RaftOptions options;
 
   RaftItem(List<RaftStage> stages, RaftOptions options) {
-    super(
-        RaftExercise.NAME,
-        Stream.concat(
-                Stream.of(ProgramLanguage.values()).map(ProgramLanguage::fileName),
-                Stream.of(SCRIPT))
-            .toList(),
-        false);
+    super(RaftExercise.NAME, RaftFolder.MAIN_FILES, false);
     this.stages = stages;
     this.options = options;
   }
@@ -57,25 +51,15 @@ public final class RaftItem extends ProgramItem {
   }
 
   @Override
-  protected String testLine(String main) {
-    return super.testLine(main) + (main.equals(SCRIPT) ? " --rules 'sh " + SCRIPT + "'" : "");
-  }
-
-  /** No submitted name reaches the shell, except through the student's own script. */
-  private static String command(ProgramFiles program, String main) {
-    if (main.equals(SCRIPT)) {
-      String script = program.files().getOrDefault(SCRIPT, "");
-      return script.startsWith("#!") ? "./" + SCRIPT : "sh " + SCRIPT;
-    }
-    ProgramLanguage language = ProgramLanguage.ofFile(main).orElseThrow();
-    return program.files().size() > 1 ? language.commandForSeveralFiles() : language.command();
+  protected boolean isCommon(ProgramFiles program) {
+    return program.isOneOf(Stream.of(ProgramLanguage.values()).map(RaftTexts::skeleton).toList());
   }
 
   @Override
   protected ItemResult judge(
       CommandContext context, GradingFolder folder, ProgramFiles program, String main)
       throws IOException, InterruptedException {
-    String command = command(program, main);
+    String command = ProgramSources.of(program.files(), main).command();
     List<Share> shares = new ArrayList<>();
     Map<PaperRule, String> warnings = new EnumMap<>(PaperRule.class);
     try (RaftSearch search =
@@ -92,14 +76,14 @@ public final class RaftItem extends ProgramItem {
           String reason =
               "stage " + stage + ": " + run.violation() + lastOf(run.run().crashDetails());
           List<String> leads = new FailureText(run).leads().stream().limit(MAX_LEADS).toList();
-          return result(program, failed(shares, reason), leads, List.of());
+          return result(failed(shares, reason), leads, List.of());
         }
         shares.add(Share.earned(stage.toString()));
       }
-      return result(program, shares, List.copyOf(warnings.values()), traffic(search));
+      return result(shares, List.copyOf(warnings.values()), traffic(search));
     } catch (ProgramException e) {
       String reason = e.getMessage() + lastOf(e.details());
-      return result(program, failed(shares, reason), List.of(), List.of());
+      return result(failed(shares, reason), List.of(), List.of());
     }
   }
 
@@ -122,10 +106,8 @@ public final class RaftItem extends ProgramItem {
         .toList();
   }
 
-  private ItemResult result(
-      ProgramFiles program, List<Share> shares, List<String> remarks, List<String> notes) {
-    return new ItemResult(
-        shares, remarks, notes, "", List.of(program.fingerprint(name())), List.of(), "");
+  private static ItemResult result(List<Share> shares, List<String> remarks, List<String> notes) {
+    return new ItemResult(shares, remarks, notes, "", List.of(), List.of(), "");
   }
 
   private static String lastOf(List<String> details) {

@@ -15,8 +15,8 @@ import sandstore.ownraft.search.RaftStage;
 final class RaftTexts {
   private RaftTexts() {}
 
-  static String skeleton(ProgramLanguage language) throws IOException {
-    return read(language.fileName());
+  static String skeleton(ProgramLanguage language) {
+    return ResourceText.of(RaftStage.class, language.resource());
   }
 
   /** What the runs of a stage add. */

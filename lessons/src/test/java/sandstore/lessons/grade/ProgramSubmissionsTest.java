@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.source.ProgramSources;
 import sandstore.lessons.work.Student;
 
 /**
@@ -36,7 +37,7 @@ class ProgramSubmissionsTest {
           ana/Raft.PY ana/lib/wire.py< ana/docs/notes.txt | python3 raft.py [lib/wire.py, raft.py]
           ana/main.py< ana/raft.py                        | python3 main.py [main.py, raft.py]
           ana/raft.py< ana/raft_old.py< ana/test_raft.py< | python3 raft.py [raft.py, raft_old.py, test_raft.py]
-          ana/raft.go< ana/rules.go ana/go.mod            | GO111MODULE=auto go run . [go.mod, raft.go, rules.go]
+          ana/raft.go< ana/rules.go ana/go.mod            | GO111MODULE=auto go run raft.go [go.mod, raft.go, rules.go]
           class/raft.py< class/raft_ana.py<               | python3 raft.py [raft.py]; python3 raft.py [raft.py]
           class/raft.py< class/raft-ana/raft.py<          | python3 raft.py [raft.py]; python3 raft.py [raft.py]
           class/ana.py< class/ben.mjs                     | python3 raft.py [raft.py]; node raft.mjs [raft.mjs]
@@ -48,7 +49,10 @@ class ProgramSubmissionsTest {
       Files.writeString(file, name.endsWith("<") ? "stdin" : "rules");
     }
     assertThat(ProgramSubmissions.in(folder).programs())
-        .extracting(program -> program.command() + " " + program.files().keySet())
+        .extracting(program ->
+            ProgramSources.of(program.files(), program.main()).command()
+                + " "
+                + program.files().keySet())
         .containsExactlyInAnyOrderElementsOf(Splitter.on("; ").split(programs));
   }
 
@@ -71,29 +75,5 @@ class ProgramSubmissionsTest {
             Optional.empty(),
             Submission.Cover.NONE);
     assertThatThrownBy(() -> ProgramFiles.in(submission, "p/")).hasMessageContaining("leads out");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          raft.py   | import rules         | lib/wire.py raft.py rules.py
-          Raft.java | new Log()            | Log.java Raft.java
-          raft.sh   | ruby raft.rb         | raft.rb raft.sh
-          raft.go   | package main         | go.mod other.go raft.go
-          """)
-  void aSubmissionHasOnlyTheFilesThatItsProgramNames(String main, String text, String expected)
-      throws Exception {
-    for (String name :
-        Splitter.on(' ')
-            .split(
-                "rules.py rules.txt diary.py lib/wire.py lib/keys.pem Log.java AckRule.java raft.rb raft-failure.txt other.go go.mod")) {
-      MoreFiles.createParentDirectories(folder.resolve(name));
-      Files.writeString(
-          folder.resolve(name), name.equals("rules.py") ? "from lib import wire" : "");
-    }
-    assertThat(ProgramFiles.around(Files.writeString(folder.resolve(main), text)).files().keySet())
-        .containsExactlyElementsOf(Splitter.on(' ').split(expected));
   }
 }

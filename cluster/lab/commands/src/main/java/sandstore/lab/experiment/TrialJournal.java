@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.JsonLines;
+import sandstore.lab.source.ProgramSources;
 
 /**
  * The trials of one run, as lines of JSON in the private folder of the home. A file belongs to one
@@ -62,10 +63,10 @@ final class TrialJournal {
         experiment.variants().stream()
             .flatMap(variant -> Experiment.statements(experiment.allSteps().toList(), variant));
     for (String program : statements.flatMap(Experiment::programsOf).distinct().toList()) {
-      hash.putBytes(
-          MoreFiles.asByteSource(experiment.programs().orElseThrow().resolve(program))
-              .hash(Hashing.sha256())
-              .asBytes());
+      for (Path file :
+          ProgramSources.pathsOf(experiment.programs().orElseThrow().resolve(program))) {
+        hash.putBytes(MoreFiles.asByteSource(file).hash(Hashing.sha256()).asBytes());
+      }
     }
     return hash.hash().toString().substring(0, 16) + "_";
   }

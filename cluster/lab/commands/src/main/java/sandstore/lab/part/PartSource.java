@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.reply.Style;
+import sandstore.lab.source.ProgramSources;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.part.Interpreter;
@@ -104,14 +106,22 @@ record PartSource(PartKind kind, String name, Optional<Path> file, Optional<Prog
   private static List<String> commandOf(Path file, String name) {
     Optional<Interpreter> language = Interpreter.ofFile(name);
     if (language.isEmpty() && !Files.isExecutable(file)) {
+      if (ProgramSources.isScript(name)) {
+        return List.of("sh", "-c", ProgramSources.of(file).command());
+      }
       throw new UsageException(
           "the lab does not know how to run " + Style.sanitize(name),
           "make it executable, or add --command 'ruby FILE'");
     }
-    return Stream.concat(
-            language.stream().flatMap(known -> Splitter.on(' ').splitToStream(known.command())),
-            Stream.of("./" + name))
-        .toList();
+    List<String> words = new ArrayList<>();
+    List<String> files = new ArrayList<>(List.of(name));
+    if (language.equals(Optional.of(Interpreter.GO))) {
+      words.addAll(List.of("env", "GO111MODULE=auto"));
+      files.addAll(ProgramSources.of(file).goHelpers());
+    }
+    language.ifPresent(known -> Splitter.on(' ').split(known.command()).forEach(words::add));
+    files.forEach(source -> words.add("./" + source));
+    return words;
   }
 
   Path folder() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.part;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.part.example.PartJson;
@@ -13,7 +14,7 @@ import sandstore.wire.part.PartKind;
  * Writes the file with which a learner begins: the task, the contract, a rule, and the loop that
  * answers. Pure.
  */
-final class PartStarter {
+public final class PartStarter {
   /** The first line of a starter has these words and the kind, so its file can have any name. */
   static final String MARK = "A part of Sandstore: ";
 
@@ -28,6 +29,11 @@ final class PartStarter {
       """;
 
   private PartStarter() {}
+
+  /** What {@code part new} writes for a part, in each language. */
+  public static List<String> all(PartKind kind) {
+    return List.of(python(kind), java(PartExample.of(kind).getFirst()));
+  }
 
   static String python(PartKind kind) {
     return header(kind, "# ")

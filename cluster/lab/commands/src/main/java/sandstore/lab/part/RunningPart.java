@@ -122,6 +122,7 @@ final class RunningPart implements AutoCloseable {
             0,
             backlogNanos + Math.min(nanos, PartProcess.TIMEOUT.toNanos()) - USUAL_LIMIT.toNanos());
     if (backlogNanos > MAX_BACKLOG.toNanos()) {
+      source.program().ifPresent(program -> program.launcher().reportSlowness());
       throw new ProgramException(
           "the program keeps taking more than " + USUAL_LIMIT.toMillis() + " ms for an answer",
           List.of());

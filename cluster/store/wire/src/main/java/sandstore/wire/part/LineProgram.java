@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import sandstore.wire.program.MachineFaults;
 import sandstore.wire.program.ProgramLauncher;
 
 /**
@@ -25,13 +26,17 @@ public final class LineProgram implements AutoCloseable {
 
   private static final int MAX_LINE_BYTES = 4 << 20;
 
+  /** A program that computes for this part of its time limit has not merely waited. */
+  private static final int BUSY_DIVISOR = 3;
+
+  private final ProgramLauncher launcher;
   private final ProgramPipes pipes;
   private final ExchangeTimer timer;
   private final Duration timeout;
   private final Duration startTimeout;
   private final StandardErrorBuffer errors;
   private final byte[] buffer = new byte[64 << 10];
-  private boolean hasAnswered;
+  private volatile boolean hasAnswered;
 
   /**
    * Starts the program in a folder.
@@ -46,11 +51,21 @@ public final class LineProgram implements AutoCloseable {
       Duration startTimeout)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    this.launcher = launcher;
     this.timeout = timeout;
     this.startTimeout = startTimeout;
     pipes = ProgramPipes.start(launcher, builder);
     errors = new StandardErrorBuffer(pipes.process().getErrorStream());
-    timer = new ExchangeTimer(this::attend, pipes::close);
+    timer = new ExchangeTimer(this::attend, this::expire);
+  }
+
+  private void expire() {
+    if (launcher.isConfined()
+        && !hasAnswered
+        && MachineFaults.hasNotBegun(pipes.process(), startTimeout.dividedBy(BUSY_DIVISOR))) {
+      launcher.reportObstacle("it was still waiting to start");
+    }
+    pipes.close();
   }
 
   /** The program must neither block on its standard error nor outlast an interrupt. */
@@ -85,6 +100,7 @@ public final class LineProgram implements AutoCloseable {
       output.lines().limit(3).forEach(line -> details.add("its output: " + line));
       List<String> printed = standardError();
       close();
+      MachineFaults.ofErrors(printed).ifPresent(launcher::reportObstacle);
       details.add(printed.isEmpty() ? "its standard error is empty" : "its standard error:");
       printed.forEach(line -> details.add("  " + line));
       throw new ProgramException(String.valueOf(e.getMessage()), details);
@@ -138,6 +154,7 @@ public final class LineProgram implements AutoCloseable {
       inTime = timer.end();
     }
     if (!inTime) {
+      launcher.reportSlowness();
       throw new ProgramException(
           "the program did not answer within "
               + limit.toSeconds()
@@ -146,10 +163,11 @@ public final class LineProgram implements AutoCloseable {
     }
     if (output == null) {
       Process process = pipes.process();
-      String end =
-          process.waitFor(2, TimeUnit.SECONDS)
-              ? "ended with exit status " + process.exitValue()
-              : "closed its standard input or output";
+      String end = "closed its standard input or output";
+      if (process.waitFor(2, TimeUnit.SECONDS)) {
+        end = "ended with exit status " + process.exitValue();
+        MachineFaults.ofStatus(process.exitValue()).ifPresent(launcher::reportObstacle);
+      }
       throw new ProgramException("the program " + end + " before it answered", List.of());
     }
     return output;

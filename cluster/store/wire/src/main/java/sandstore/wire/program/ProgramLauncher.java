@@ -71,7 +71,9 @@ public final class ProgramLauncher {
     return confinement.map(Confinement::javaFlags).orElse(List.of());
   }
 
-  /** How the limits have hindered a confined program, which may explain its failure. */
+  /**
+   * How the limits or the machine have hindered a confined program, which may explain its failure.
+   */
   public Optional<String> obstacle() {
     return Optional.ofNullable(obstacle.get());
   }
@@ -79,6 +81,13 @@ public final class ProgramLauncher {
   /** Records an {@link #obstacle}. Without limits, it does nothing. */
   public void reportObstacle(String sentence) {
     confinement.ifPresent(_ -> obstacle.compareAndSet(null, sentence));
+  }
+
+  /** Reports a failure by a time limit. On an overloaded machine, that is an {@link #obstacle}. */
+  public void reportSlowness() {
+    if (isConfined() && obstacle().isEmpty() && MachineFaults.isOverloaded()) {
+      reportObstacle("the machine was overloaded");
+    }
   }
 
   /** Starts the builder's command. This changes the builder. */

@@ -35,14 +35,9 @@ public enum ProgramLanguage {
     return Interpreter.valueOf(name()).command() + " " + fileName;
   }
 
-  /** Like {@link #command}, if the file uses other source files in or below its folder. */
-  public String commandForSeveralFiles() {
-    return switch (this) {
-      case PYTHON, JAVASCRIPT -> command();
-      case JAVA ->
-          "javac -encoding UTF-8 -d raft-classes -cp . Raft.java && java -cp raft-classes Raft";
-      case GO -> "GO111MODULE=auto go run ."; // works with and without go.mod
-    };
+  /** The text of its skeleton is this resource. */
+  public String resource() {
+    return "/own-raft/" + fileName;
   }
 
   @Override
