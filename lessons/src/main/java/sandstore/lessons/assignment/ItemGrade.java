@@ -110,7 +110,7 @@ record ItemGrade(
         points,
         whole.isPresent() ? 0 : Points.round(Points.round(earned + open) - points),
         entry.points(),
-        result.hints().orElse(null),
+        result.hints(),
         whole.isPresent() ? replaced(reasons, points, entry.points()) : reasons,
         whole.isPresent() && points == entry.points() ? "" : result.command(),
         Stream.concat(result.remarks().stream(), result.notes().stream())

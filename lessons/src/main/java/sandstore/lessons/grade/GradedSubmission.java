@@ -34,8 +34,9 @@ record GradedSubmission(
         results.stream()
             .filter(result -> !result.screens().isEmpty())
             .map(result ->
-                result
-                    .hintsAndSolutions()
+                // Here a solution counts as a hint.
+                ScreenOutcome.count(
+                        result.screens(), help -> !help.what().equals(HelpTaken.SKIPPED))
                     .or(() ->
                         counted.map(all ->
                             (long) all.getOrDefault(result.screens().getFirst().lesson(), 0))))

@@ -80,7 +80,7 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Gradi
             .toList();
     int processors = Runtime.getRuntime().availableProcessors();
     List<Job> all = jobs.stream().flatMap(List::stream).toList();
-    List<ItemReading> verdicts = inParallel(all, processors, "items", Grader::read);
+    List<ItemReading> verdicts = inParallel(all, processors, "items", this::read);
     List<ProgramRun> needed = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       Job job = all.get(i);
@@ -97,18 +97,27 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Gradi
                 switch (verdict) {
                   case ItemResult result -> result;
                   case ProgramRun run ->
-                      Optional.ofNullable(ran.get(run.digest()))
-                          .or(() -> saved.find(run.digest()))
-                          .orElse(ItemResult.of(Outcome.UNKNOWN, DECIDED))
-                          .with(run.fingerprint());
+                      run.resultFor(
+                          Optional.ofNullable(ran.get(run.digest()))
+                              .or(() -> saved.find(run.digest()))
+                              .orElse(ItemResult.of(Outcome.UNKNOWN, DECIDED)));
                 })
             .iterator();
     return jobs.stream().map(own -> own.stream().map(_ -> results.next()).toList()).toList();
   }
 
-  private static ItemReading read(Job job) throws InterruptedException {
+  private ItemReading read(Job job) throws InterruptedException {
     try {
-      return job.item().read(job.submission());
+      Optional<String> digest = job.item().digest(job.submission());
+      Optional<ItemResult> known = digest.flatMap(saved::find);
+      if (known.isPresent()) {
+        return known.get();
+      }
+      ItemReading reading = job.item().read(job.submission());
+      if (reading instanceof ItemResult result) {
+        digest.ifPresent(key -> saved.save(key, result));
+      }
+      return reading;
     } catch (UngradableException e) {
       return ItemResult.of(Outcome.MISSED, "not graded: it " + Style.sanitize(e.reason()));
     } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
@@ -151,7 +160,9 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Gradi
     long seconds = limits.get().time().toSeconds();
     try {
       ItemResult result = running.get(seconds, TimeUnit.SECONDS);
-      saved.save(run.digest(), result);
+      if (result.part(Outcome.UNKNOWN) == 0) { // otherwise the next run may know more
+        saved.save(run.digest(), result);
+      }
       return result;
     } catch (TimeoutException e) {
       return ItemResult.of(

@@ -3,6 +3,7 @@ package sandstore.lessons.grade;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.consent.NamedProgram;
 import sandstore.lessons.work.UngradableException;
@@ -25,6 +26,11 @@ public interface Item {
    */
   ItemReading read(Submission submission)
       throws IOException, InterruptedException, UngradableException;
+
+  /** Equal for two submissions whose reading gives the same result; empty if reading is quick. */
+  default Optional<String> digest(Submission submission) throws IOException {
+    return Optional.empty();
+  }
 
   /** What a student may see of a result before the teacher does. */
   default ItemResult forStudent(ItemResult result) {

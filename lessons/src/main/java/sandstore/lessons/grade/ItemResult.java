@@ -4,11 +4,8 @@ package sandstore.lessons.grade;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
-import sandstore.lessons.work.HelpTaken;
 
 /**
  * What one submission has achieved in one item.
@@ -18,8 +15,9 @@ import sandstore.lessons.work.HelpTaken;
  * @param notes what else the teacher may want to know
  * @param command shows a failure, in the folder of the unpacked submission; may be empty
  * @param fingerprints by which copies are found
- * @param screens the passes of a lesson or puzzle
+ * @param screens the passes of a lesson or puzzle, outside an assignment
  * @param chart of the student's own run, as an element of SVG; may be empty
+ * @param hints how many were read; null if the work does not show that
  */
 public record ItemResult(
     List<Share> shares,
@@ -28,7 +26,8 @@ public record ItemResult(
     String command,
     List<Fingerprint> fingerprints,
     List<ScreenOutcome> screens,
-    String chart)
+    String chart,
+    @Nullable Long hints)
     implements ItemReading {
   /** Begins a remark that describes no failure. */
   public static final String WARNING = "warning: ";
@@ -101,7 +100,7 @@ public record ItemResult(
 
   /** A result that has only these shares. */
   public static ItemResult of(List<Share> shares) {
-    return new ItemResult(shares, List.of(), List.of(), "", List.of(), List.of(), "");
+    return new ItemResult(shares, List.of(), List.of(), "", List.of(), List.of(), "", null);
   }
 
   /** The whole item has one outcome. */
@@ -111,7 +110,7 @@ public record ItemResult(
 
   /** The same result, with a command that shows its failure. */
   public ItemResult shownBy(String line) {
-    return new ItemResult(shares, remarks, notes, line, fingerprints, screens, chart);
+    return new ItemResult(shares, remarks, notes, line, fingerprints, screens, chart, hints);
   }
 
   /** The same result, but each share that is not earned is unknown, for this further reason. */
@@ -128,12 +127,12 @@ public record ItemResult(
 
   /** The same work with other shares. */
   public ItemResult withShares(List<Share> others) {
-    return new ItemResult(others, remarks, notes, command, fingerprints, screens, chart);
+    return new ItemResult(others, remarks, notes, command, fingerprints, screens, chart, hints);
   }
 
   /** The same result with the chart of its run. */
   public ItemResult withChart(String svg) {
-    return new ItemResult(shares, remarks, notes, command, fingerprints, screens, svg);
+    return new ItemResult(shares, remarks, notes, command, fingerprints, screens, svg, hints);
   }
 
   /** The same result without the right answers, for a student who is still working. */
@@ -144,7 +143,8 @@ public record ItemResult(
 
   /** The same result for this work. */
   public ItemResult with(Fingerprint fingerprint) {
-    return new ItemResult(shares, remarks, notes, command, List.of(fingerprint), screens, chart);
+    return new ItemResult(
+        shares, remarks, notes, command, List.of(fingerprint), screens, chart, hints);
   }
 
   /** The part of the item that has this outcome, from 0 to 1. */
@@ -165,25 +165,5 @@ public record ItemResult(
                 ? reason
                 : String.join(", ", names.get(reason)) + ": " + reason)
         .toList();
-  }
-
-  /** The hints that were read; empty if the work does not show that. */
-  public Optional<Long> hints() {
-    return count(HelpTaken::isHint);
-  }
-
-  /** What {@code lesson grade} reports as hints: there, a solution counts as one. */
-  public Optional<Long> hintsAndSolutions() {
-    return count(help -> !help.what().equals(HelpTaken.SKIPPED));
-  }
-
-  private Optional<Long> count(Predicate<HelpTaken> counted) {
-    return screens.isEmpty() || screens.stream().anyMatch(screen -> screen.help().isEmpty())
-        ? Optional.empty()
-        : Optional.of(
-            screens.stream()
-                .flatMap(screen -> screen.help().orElseThrow().stream())
-                .filter(counted)
-                .count());
   }
 }

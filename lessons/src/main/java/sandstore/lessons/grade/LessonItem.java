@@ -169,8 +169,15 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
         List.of(),
         command,
         fingerprints(screens.values()),
-        List.copyOf(screens.values()),
-        "");
+        bound ? List.of() : List.copyOf(screens.values()),
+        "",
+        ScreenOutcome.count(screens.values(), HelpTaken::isHint).orElse(null));
+  }
+
+  /** A replay takes a tenth of a second, and a class has a thousand. */
+  @Override
+  public Optional<String> digest(Submission submission) throws IOException {
+    return bound ? submission.digest(id + "/", lesson.orElseThrow().source()) : Optional.empty();
   }
 
   private static boolean isLost(Share share) {

@@ -30,6 +30,9 @@ public abstract class ProgramItem extends ExerciseItem {
   /** Begins the note that names the main file. */
   static final String MAIN = "main ";
 
+  /** Begins the note that names a program which has passed {@code assignment check}. */
+  private static final String PASSED = "passed ";
+
   /** The kind of a fingerprint that honest students share, so it shows no copy. */
   private static final String COMMON = "common program";
 
@@ -139,11 +142,20 @@ public abstract class ProgramItem extends ExerciseItem {
   protected final void collect(SubmissionDraft draft, List<String> notes) throws IOException {
     Optional<Path> main = mainFile(draft.context());
     if (main.isPresent()) {
-      notes.add(MAIN + main.get().getFileName());
-      ProgramFiles.read(main.get())
-          .files()
-          .forEach((file, text) -> draft.add(folder() + file, text.getBytes(UTF_8)));
+      String name = String.valueOf(main.get().getFileName());
+      notes.add(MAIN + name);
+      ProgramFiles program = ProgramFiles.read(main.get());
+      program.files().forEach((file, text) -> draft.add(folder() + file, text.getBytes(UTF_8)));
+      String digest = digest(program, name);
+      SavedVerdicts.in(draft.context().lab().home(), true)
+          .find(digest)
+          .filter(result -> result.part(Outcome.EARNED) == 1)
+          .ifPresent(_ -> notes.add(PASSED + digest));
     }
+  }
+
+  private String digest(ProgramFiles program, String main) {
+    return program.digest(title() + "\0" + main);
   }
 
   /** Where a submission has the files. */
@@ -170,10 +182,12 @@ public abstract class ProgramItem extends ExerciseItem {
       return ItemResult.of(Outcome.OWED, "there is no file " + English.or(mainFiles));
     }
     ProgramFiles used = program.usedBy(found.get());
+    String digest = digest(program, found.get());
     return new ItemReading.ProgramRun(
-        program.digest(title() + "\0" + found.get()),
+        digest,
         used.fingerprint(isCommon(used) ? COMMON : ItemResult.Fingerprint.PROGRAM, name()),
         needsCluster,
+        notes.lines().contains(PASSED + digest),
         (context, limits) -> run(context, limits, program, found.get()));
   }
 

@@ -12,8 +12,8 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.JsonLines;
 
 /**
- * The results of programs that this build of the lab has run. With them, a student sees her points
- * without a new run, and grading continues after Ctrl-C.
+ * The results of programs and lessons that this build of the lab has graded. With them, a student
+ * sees her points without a new run, and grading continues after Ctrl-C.
  *
  * @param folder empty if nothing is saved
  * @param reads false ignores the saved results, and replaces them
@@ -43,9 +43,8 @@ public record SavedVerdicts(Optional<Path> folder, boolean reads) {
     }
   }
 
-  /** An unknown result is not saved, because the next run may know it. */
   void save(String digest, ItemResult result) {
-    if (folder.isEmpty() || result.part(ItemResult.Outcome.UNKNOWN) > 0) {
+    if (folder.isEmpty()) {
       return;
     }
     try {

@@ -1,7 +1,9 @@
 package sandstore.lessons.grade;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import sandstore.lessons.work.HelpTaken;
 
 /**
@@ -47,6 +49,17 @@ public record ScreenOutcome(
     boolean right() {
       return verdict.orElse(false);
     }
+  }
+
+  /** How often the learner took such help; empty if these passes do not show that. */
+  static Optional<Long> count(Collection<ScreenOutcome> screens, Predicate<HelpTaken> counted) {
+    return screens.isEmpty() || screens.stream().anyMatch(screen -> screen.help().isEmpty())
+        ? Optional.empty()
+        : Optional.of(
+            screens.stream()
+                .flatMap(screen -> screen.help().orElseThrow().stream())
+                .filter(counted)
+                .count());
   }
 
   Prediction prediction(String question) {

@@ -1,7 +1,11 @@
 package sandstore.lessons.grade;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.base.Ascii;
 import com.google.common.collect.Streams;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -149,6 +153,22 @@ public record Submission(
   List<String> namesBelow(String start) {
     String prefix = folder + start;
     return tree.namesFrom(prefix).stream().map(name -> name.substring(prefix.length())).toList();
+  }
+
+  /** A hash of these rules, the student, and the files below a folder; empty if one is unusable. */
+  Optional<String> digest(String start, String rules) throws IOException {
+    Hasher hash = Hashing.sha256().newHasher().putString(rules + "\0" + student.id(), UTF_8);
+    int left = MOST_PER_SCREEN;
+    try {
+      for (String name : namesBelow(start)) {
+        byte[] bytes = tree.bytes(folder + start + name, left);
+        left -= bytes.length;
+        hash.putString("\0" + name + "\0", UTF_8).putInt(bytes.length).putBytes(bytes);
+      }
+    } catch (UngradableException _) {
+      return Optional.empty();
+    }
+    return Optional.of(hash.hash().toString());
   }
 
   /**

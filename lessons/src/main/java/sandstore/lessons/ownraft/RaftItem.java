@@ -107,7 +107,7 @@ public final class RaftItem extends ProgramItem {
   }
 
   private static ItemResult result(List<Share> shares, List<String> remarks, List<String> notes) {
-    return new ItemResult(shares, remarks, notes, "", List.of(), List.of(), "");
+    return new ItemResult(shares, remarks, notes, "", List.of(), List.of(), "", null);
   }
 
   private static String lastOf(List<String> details) {

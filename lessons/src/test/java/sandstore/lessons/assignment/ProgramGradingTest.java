@@ -113,6 +113,17 @@ class ProgramGradingTest {
   }
 
   @Test
+  void whatHasPassedForTheStudentIsNoZeroForTheTeacher() throws Exception {
+    lab.write("raft.py", "import os\nassert os.environ['HERS']\n" + ClassroomLab.correctRaft());
+    var _ = submit("ben");
+    assertThat(lab.run(0, "assignment check --run-programs --allow HERS=1")).contains("8 of 8");
+    var _ = submit("anna");
+    var _ = lab.run(1, GRADE + " --again");
+    assertThat(graded("unknown")).map(Double::valueOf).containsExactly(8.0, 0.0);
+    assertThat(graded("items").getFirst()).contains("passed on the student's machine");
+  }
+
+  @Test
   void aDecidedProgramDoesNotRunAgain() throws Exception {
     submitScript("anna", "exec no-such-language");
     var _ = lab.run(3, GRADE);

@@ -149,7 +149,7 @@ final class ServiceResultsTest {
   }
 
   private static ServiceResults of(StudentGrade... students) {
-    Gradebook book = new Gradebook("Week", 10, 5, List.of(students), "", List.of());
+    Gradebook book = new Gradebook("Week", 10, 5, List.of(students), "", List.of(), List.of());
     return new ServiceResults(book, book, true);
   }
 

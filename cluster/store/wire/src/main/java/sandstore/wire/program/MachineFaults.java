@@ -26,12 +26,13 @@ public final class MachineFaults {
   private static final Duration CONTROL_WORK = Duration.ofMillis(150);
   private static final int OVERLOAD_FACTOR = 3;
 
-  /** The messages of shells, of the C library and of Go. */
+  /** The messages of shells, of the C library and of the languages. */
   private static final Pattern MESSAGE =
       Pattern.compile(
           "(?i)(: \\d+|line \\d+|^\\w*sh): .*: (command )?not found$|^(/usr/bin/)?env: .*no such file"
               + "|no space left on device|disk quota exceeded|cannot allocate memory|cannot fork"
-              + "|insufficient memory for the java|requires go (>= )?\\d");
+              + "|insufficient memory for the java|requires go (>= )?\\d"
+              + "|no module named|cannot find package|no required module provides");
 
   private MachineFaults() {}
 
@@ -47,7 +48,7 @@ public final class MachineFaults {
   /** What the standard error of a failed program shows. */
   public static Optional<String> ofErrors(List<String> lines) {
     return lines.stream().anyMatch(MESSAGE.asPredicate())
-        ? Optional.of("this machine lacks a command, a version, disk space or memory")
+        ? Optional.of("this machine lacks a command, a library, a version, disk space or memory")
         : Optional.empty();
   }
 

@@ -22,6 +22,7 @@ class MachineFaultsTest {
           /usr/bin/env: 'ruby': No such file or directory | true
           OSError: [Errno 28] No space left on device     | true
           go: go.mod requires go >= 1.30                  | true
+          ModuleNotFoundError: No module named 'numpy'    | true
           KeyError: entry 3: not found                    | false
           """)
   void theMessagesOfTheSystemAreKnown(String line, boolean isFault) {
