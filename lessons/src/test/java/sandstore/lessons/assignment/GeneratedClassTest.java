@@ -6,14 +6,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import com.google.common.io.Resources;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
@@ -39,6 +42,21 @@ class GeneratedClassTest {
           "-rf",
           "x".repeat(120));
 
+  /** What else lies in each student's folder. */
+  private static final List<String> CLUTTER =
+      List.of(
+          "raft.sh",
+          "raft.go",
+          "placement.go",
+          "Placement.java",
+          "week0/raft.py",
+          "docs/contract.md",
+          ".git/config",
+          "node_modules/fs/index.js",
+          "venv/lib/json.py");
+
+  private static final List<String> LANGUAGES = List.of("raft.py", "raft.mjs", "Raft.java");
+
   /** What a student does, with the points of the quiz, the puzzle and the Raft, and a reason. */
   private enum Kind {
     GOOD("10 10 20", ""),
@@ -58,6 +76,11 @@ class GeneratedClassTest {
     Kind(String points, String reason) {
       this.points = points;
       this.reason = reason;
+    }
+
+    /** Each program of this class is there several times, also each wrong one. */
+    boolean hasProgram() {
+      return !Set.of(EDITED_ID, DAMAGED, OTHER_FILE, ABSENT).contains(this);
     }
 
     static Kind of(int student) {
@@ -84,6 +107,9 @@ class GeneratedClassTest {
           "a.md",
           "lesson quiz.md, 10 points\nexercise no-vote-limit, 10 points\nexercise raft up to election, 20 points\n");
       Files.createDirectory(folder.resolve("in"));
+      for (String file : CLUTTER) {
+        Files.setLastModifiedTime(lab.write(file, "exit 1 # private\n"), FileTime.fromMillis(1000));
+      }
       StringBuilder roster = new StringBuilder("Name;ID\r\n");
       String raft = ClassroomLab.correctRaft();
       for (int student = 0; student < STUDENTS; student++) {
@@ -105,7 +131,8 @@ class GeneratedClassTest {
             .isEqualTo(Kind.of(student).points);
         assertThat(row.items().toString()).contains(Kind.of(student).reason);
         assertThat(row.remarks().toString().contains("the same program"))
-            .isEqualTo(row.items().getLast().points() > 0);
+            .as("%s", row)
+            .isEqualTo(Kind.of(student).hasProgram());
       }
       try (CSVParser csv =
           CSVFormat.RFC4180.parse(
@@ -125,7 +152,11 @@ class GeneratedClassTest {
               lab,
               student,
               "answer b; answer 3; lesson quit; " + ClassroomLab.WINNING_MOVES,
-              raft + "\n".repeat(student % 20 / 10));
+              LANGUAGES.get(student % LANGUAGES.size()),
+              Resources.toString(
+                  Resources.getResource(
+                      "raft-programs/" + LANGUAGES.get(student % LANGUAGES.size())),
+                  UTF_8));
       case PARTIAL -> work(lab, student, "skip; answer 3", "raise ValueError('unfinished')\n");
       case COPIED -> Files.copy(file(good), file(student));
       case EDITED_ID -> {
@@ -165,9 +196,20 @@ class GeneratedClassTest {
   }
 
   private void work(ClassroomLab lab, int student, String lines, String raft) throws IOException {
-    lab.write("raft.py", raft);
+    work(lab, student, lines, "raft.py", raft);
+  }
+
+  private void work(ClassroomLab lab, int student, String lines, String main, String raft)
+      throws IOException {
+    for (String earlier : LANGUAGES) {
+      Files.setLastModifiedTime(lab.write(earlier, "unfinished"), FileTime.fromMillis(2000));
+    }
+    lab.write(main, raft);
     lab.run(0, "assignment start a.md --student=" + CommandLineParser.quoted(id(student)));
     lab.run(0, "assignment open 1; " + lines + "; assignment submit mine.zip");
+    assertThat(lab.result(StudentActions.Packed.class).files().keySet())
+        .filteredOn(name -> name.startsWith("programs/"))
+        .containsExactly("programs/raft/" + main);
     Files.move(folder.resolve("mine.zip"), file(student));
   }
 
