@@ -20,7 +20,6 @@ import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.MissTally;
 import sandstore.lessons.ownraft.RaftItem;
 import sandstore.lessons.page.MarkdownText;
-import sandstore.wire.text.English;
 
 /**
  * An item or a question in which students have lost points: what a teacher may teach again.
@@ -169,6 +168,8 @@ record ClassMiss(
   private String mistake() {
     return most.isEmpty()
         ? share.isEmpty() ? "" : "no answer"
-        : "most often (%s): %s".formatted(English.count(mostCount, "student"), most);
+        : mostCount == 1
+            ? "for example: " + most
+            : "most often (%s students): %s".formatted(mostCount, most);
   }
 }

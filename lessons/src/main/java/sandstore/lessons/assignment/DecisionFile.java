@@ -8,6 +8,7 @@ import com.google.common.collect.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -24,8 +25,8 @@ import sandstore.lab.text.TextFile;
 import sandstore.lessons.work.Student;
 
 /**
- * The file with a teacher's decisions about one assignment. The lab only appends to it, and of two
- * lines with the same subject, the later one counts.
+ * The file with a teacher's decisions about one assignment. The lab only adds lines to it, and of
+ * two lines with the same subject, the later one counts.
  */
 final class DecisionFile {
   static final String ENDING = ".decisions";
@@ -49,6 +50,10 @@ final class DecisionFile {
    * @throws UsageException with the line of the first mistake
    */
   static DecisionFile read(Path file) throws IOException {
+    if (!file.toString().endsWith(ENDING)) {
+      throw new UsageException(
+          "the name of a file of decisions ends in " + ENDING, "--decisions week1" + ENDING);
+    }
     DecisionFile all = new DecisionFile();
     if (Files.notExists(file)) {
       return all;
@@ -90,8 +95,12 @@ final class DecisionFile {
         before.length == 0
             ? heading(assignment)
             : TextFile.of(file.toString(), before).text().stripTrailing() + "\n";
+    String permissions =
+        Files.exists(file)
+            ? PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
+            : "rw-------";
     OutputFile.replacing(file)
-        .withPermissions("rw-------")
+        .withPermissions(permissions)
         .write(text + String.join("\n", added) + "\n");
   }
 

@@ -100,7 +100,9 @@ final class FeedbackPage {
     row(
         "h3 class=\"row sum\"",
         "Total",
-        points(grade.points(), grade.unknown(), assignment.points()));
+        grade.unknown() == 0 && grade.result().equals(StudentGrade.PASSED)
+            ? span("earned", grade.shown() + " of " + Points.text(assignment.points()))
+            : points(grade.points(), grade.unknown(), assignment.points()));
     page.append("<dl>\n");
     fact(
         "Result",

@@ -5,16 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
-import sandstore.lab.output.OutputFile;
-import sandstore.lab.output.OutputKind;
-import sandstore.lab.process.ReleasedHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -48,27 +44,17 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     Roster roster = listed.roster();
     Path decisionFile = decisionFile(file);
     DecisionFile decisions = DecisionFile.read(decisionFile);
-    Map<OutputFile, GradeFormat> reports = reports(assignment);
     List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
-    FeedbackFolder feedback = null;
-    if (options.feedback != null) {
-      feedback = FeedbackFolder.of(output, options.feedback, assignment, classFiles);
-      classFiles.add(feedback.folder().path());
-    }
-    reports.keySet().forEach(report -> classFiles.add(report.path()));
     classFiles.add(decisionFile);
-    Optional<ReturnedGrades> returned =
-        ReturnedGrades.of(output, options, listed, assignment, classFiles);
-    returned.ifPresent(grades -> classFiles.add(grades.file().path()));
+    GradeOutputs outputs = GradeOutputs.of(output, options, assignment, listed, classFiles);
+    classFiles.addAll(outputs.paths());
     GradingLimits limits =
         new GradingLimits(context, options.timeLimit, options.allowances, classFiles);
     if (assignment.runsPrograms()) {
       context.requireRightToRunPrograms();
       GradingLimits.requireConsent(context, options.runPrograms, work);
     }
-    for (OutputFile report : reports.keySet()) {
-      output.announceRefusal(report);
-    }
+    outputs.announceRefusals(output);
     ClassGrading grading = new ClassGrading(assignment, roster, decisions);
     GradedClass graded;
     try (SubmissionFinder finder = new SubmissionFinder()) {
@@ -93,26 +79,8 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     }
     boolean hides = options.service().isPresent() && !options.reveal;
     ServiceResults service = new ServiceResults(book, hides ? grading.forStudents() : book, hides);
-    Map<OutputFile, String> texts = new LinkedHashMap<>();
-    for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {
-      texts.put(report.getKey(), report.getValue().text(book, service));
-    }
-    if (returned.isPresent()) {
-      ReturnedGrades.Filled filled = returned.get().fill(graded.students());
-      texts.put(returned.get().file(), filled.text());
-      text.addAll(filled.notes());
-    }
-    if (feedback == null) {
-      OutputFile.writeAll(texts);
-    } else {
-      text.addAll(feedback.write(graded.students(), texts));
-    }
-    texts.keySet().forEach(report -> text.add("wrote " + report.path()));
-    long open =
-        graded.entries().stream()
-            .filter(
-                entry -> entry.open() && decisions.about(entry.kind(), entry.subject()).isEmpty())
-            .count();
+    text.addAll(outputs.write(graded, service));
+    long open = graded.entries().stream().filter(entry -> entry.waits(decisions)).count();
     if (open > 0) {
       text.add(
           Style.NODE.of("assignment review")
@@ -152,24 +120,6 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     return options.roster != null
         ? RosterFile.read(context().local(options.roster), options.idColumns)
         : RosterFile.of(students.isEmpty() ? Roster.NONE : Roster.ofOne(students));
-  }
-
-  private Map<OutputFile, GradeFormat> reports(Assignment assignment) throws IOException {
-    if (options.service().isPresent() && options.reports.size() != 1) {
-      throw new UsageException(
-          "--for needs one --report", "--for gradescope --report results.json");
-    }
-    OutputKind kind =
-        output
-            .kind("assignment grade " + assignment.title())
-            .formerly(ReleasedHome.GRADES)
-            .orEqual();
-    Map<OutputFile, GradeFormat> reports = new LinkedHashMap<>();
-    for (String name : options.reports) {
-      GradeFormat format = options.service().orElseGet(() -> GradeFormat.of(name));
-      reports.put(output.file(name, kind), format);
-    }
-    return reports;
   }
 
   private void requirePassed(Gradebook book) {

@@ -134,7 +134,7 @@ record LintAction(CommandContext context) {
             "%7s  in all; %s to pass%s",
             Points.text(listing.points()),
             Points.text(listing.passMark()),
-            listing.defaultPassMark() ? " (the default, as no line says \"Pass mark:\")" : ""));
+            listing.defaultPassMark() ? " (the default: the file sets no pass mark)" : ""));
     text.add("student id: " + (listing.studentId().isEmpty() ? "any" : listing.studentId()));
     text.add("due: " + (listing.due().isEmpty() ? "no date" : listing.due()));
     text.add(

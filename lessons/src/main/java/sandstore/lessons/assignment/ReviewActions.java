@@ -161,30 +161,28 @@ record ReviewActions(CommandContext context) {
 
   /** One example for each kind of entry that the review has. */
   private static List<String> examples(List<ReviewEntry> entries) {
-    Map<String, String> examples = new LinkedHashMap<>();
+    Map<Map.Entry<String, String>, Integer> first = new LinkedHashMap<>();
     for (int i = 0; i < entries.size(); i++) {
-      String form =
+      first.putIfAbsent(
           switch (entries.get(i).kind()) {
-            case POINTS -> "POINTS \"COMMENT\"|gives points; 1,3-5 names several entries";
-            case PENALTY -> "0|waives the penalty";
-            case ID, FILE -> "ID|names the student; or write yes, or none";
-            case TITLE -> "yes|counts these files; or write no";
-          };
-      examples.putIfAbsent(
-          form,
-          Style.NODE.of("assignment decide " + (i + 1) + " " + form.replaceFirst("\\|.*", ""))
-              + Style.DIM.of(" " + form.replaceFirst(".*\\|", "")));
+            case POINTS -> Map.entry("POINTS \"COMMENT\"", "gives points; 1,3-5 names several");
+            case PENALTY -> Map.entry("0", "waives the penalty");
+            case ID, FILE -> Map.entry("ID", "names the student; or write yes, or none");
+            case TITLE -> Map.entry("yes", "counts these files; or write no");
+          },
+          i + 1);
     }
-    return List.copyOf(examples.values());
+    List<String> lines = new ArrayList<>();
+    first.forEach((form, number) ->
+        lines.add(
+            Style.NODE.of("assignment decide " + number + " " + form.getKey())
+                + Style.DIM.of("  " + form.getValue())));
+    return lines;
   }
 
   private void finish(
       LastGrading listed, DecisionFile decisions, List<Numbered> numbered, List<String> text) {
-    long open =
-        listed.entries().stream()
-            .filter(
-                entry -> entry.open() && decisions.about(entry.kind(), entry.subject()).isEmpty())
-            .count();
+    long open = listed.entries().stream().filter(entry -> entry.waits(decisions)).count();
     text.add(
         open > 0
             ? English.count(open, "entry waits", "entries wait") + " for you"
@@ -200,7 +198,6 @@ record ReviewActions(CommandContext context) {
   void decide(List<String> words) throws IOException {
     LastGrading listed = LastGrading.read(home(), LastGrading.Kept.REVIEWED);
     Path file = Path.of(listed.decisions());
-    context.requireAllowed(file);
     var _ = DecisionFile.read(file);
     List<Integer> numbers = numbers(words.getFirst(), listed.entries().size());
     String comment = String.join(" ", words.subList(2, words.size()));

@@ -46,6 +46,11 @@ record ReviewEntry(
         kind, List.of(subject), topic, "", ids, about, evidence, "", 0, proposal, open);
   }
 
+  /** Whether it is open, and the teacher has not decided it. */
+  boolean waits(DecisionFile decisions) {
+    return open && decisions.about(kind, subject).isEmpty();
+  }
+
   /** One entry for two that have the same subject. */
   ReviewEntry and(ReviewEntry other) {
     return new ReviewEntry(
