@@ -60,10 +60,10 @@ final class FeedbackNames {
             recipients.stream(),
             accounts.stream(),
             (recipient, own) ->
-                own.keySet().stream()
-                    .filter(number -> own.size() == 1 && users.count(number) == 1)
+                own.entrySet().stream()
+                    .filter(account -> own.size() == 1 && users.count(account.getKey()) == 1)
                     .findFirst()
-                    .map(number -> words(own.get(number)) + "_" + number + FOR_MOODLE)
+                    .map(account -> words(account.getValue()) + "_" + account.getKey() + FOR_MOODLE)
                     .orElseGet(() -> byId(recipient)))
         .toList();
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.assignment;
 
-import com.google.common.collect.Iterables;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -50,7 +49,7 @@ record MoodleWorksheet(RosterTable table, int time) {
             .collect(Collectors.toSet());
     boolean translated =
         words.size() == 1
-            && Iterables.getOnlyElement(words).endsWith(" N")
+            && words.iterator().next().endsWith(" N")
             && time >= 0
             && sheet.maximum().isPresent();
     return Optional.of(sheet)

@@ -2,7 +2,6 @@
 package sandstore.lessons.assignment;
 
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,7 +105,7 @@ final class Owners {
             ? named
             : Sets.union(ImmutableSet.of(owner), foreign ? named : Set.of());
     if (mapped.isPresent() || (unlisted && given.isEmpty())) {
-      String proposal = foreign && named.size() == 1 ? Iterables.getOnlyElement(named).id() : id;
+      String proposal = foreign && named.size() == 1 ? named.iterator().next().id() : id;
       add(Decision.Kind.ID, id, concerned, "the id " + id, where(upload, named), proposal, true);
     }
     boolean doubted = foreign && given.isEmpty() && !(unlisted && mapped.isPresent());

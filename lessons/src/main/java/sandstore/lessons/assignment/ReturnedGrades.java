@@ -2,7 +2,6 @@
 package sandstore.lessons.assignment;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +134,7 @@ final class ReturnedGrades {
                   + English.and(found.stream().map(table::title).toList())),
           "remove all but one");
     }
-    return Iterables.getOnlyElement(found, table.width());
+    return found.stream().findAny().orElse(table.width());
   }
 
   /** That of the file's numbers. If they do not decide, a file with semicolons gets a comma. */
@@ -147,7 +146,7 @@ final class ReturnedGrades {
             .map(cell -> cell.replaceAll("[0-9]", ""))
             .collect(Collectors.toSet());
     if (signs.size() == 1) {
-      return Iterables.getOnlyElement(signs).charAt(0);
+      return signs.iterator().next().charAt(0);
     }
     return table.format().getDelimiterString().equals(";") ? ',' : '.';
   }

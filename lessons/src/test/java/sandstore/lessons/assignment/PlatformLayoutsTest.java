@@ -64,7 +64,7 @@ class PlatformLayoutsTest {
   }
 
   /** The forms are those of the platforms' own downloads. */
-  private enum Layout {
+  enum Layout {
     CANVAS,
     BLACKBOARD,
     MOODLE,

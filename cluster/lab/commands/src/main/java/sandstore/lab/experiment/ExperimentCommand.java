@@ -114,8 +114,7 @@ public final class ExperimentCommand implements LabCommand {
       paramLabel = "LOCAL",
       arity = "0..1",
       completionCandidates = Names.class,
-      description =
-          "the name of an experiment, or its file; show also takes a .rec of a submission")
+      description = "the name of an experiment, or its file; for show, also a .rec of a submission")
   private String name = "";
 
   @Option(

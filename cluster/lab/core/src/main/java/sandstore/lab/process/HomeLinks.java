@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import sandstore.lab.consent.ConsentStore;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -26,8 +25,8 @@ import sandstore.lab.syntax.UsageException;
  * <ul>
  *   <li>The target does not matter, because the home can hold files of the user too.
  *   <li>The home itself may be a link, and so may each entry whose name the lab does not use.
- *   <li>A large folder of chunks or of a cache is searched only once. The {@link ConsentStore}
- *       remembers that, so a copy of the home is searched again.
+ *   <li>A large folder of chunks or of a cache is searched only once. The {@link HomeFacts}
+ *       remember that, so a copy of the home is searched again.
  * </ul>
  */
 public final class HomeLinks {
@@ -52,8 +51,11 @@ public final class HomeLinks {
   /** The number of entries above which the search of a {@link #BULK} folder is remembered. */
   static final int LARGE = 500;
 
+  private static final String LINK = "link";
+  private static final String SEARCHED = "searched";
+
   private final Path home;
-  private final ConsentStore consent;
+  private final HomeFacts facts;
 
   /** The target of each link that the user has not accepted, by its path in the home. */
   private final SortedMap<Path, Path> unknown = new TreeMap<>();
@@ -62,7 +64,7 @@ public final class HomeLinks {
 
   private HomeLinks(Path home) throws IOException {
     this.home = home;
-    consent = new ConsentStore(home);
+    facts = new HomeFacts(home);
     for (Path entry : Files.isDirectory(home) ? entries(home) : List.<Path>of()) {
       if (PLACES.matcher(String.valueOf(entry.getFileName())).matches()) {
         var _ = search(entry);
@@ -82,7 +84,7 @@ public final class HomeLinks {
     }
     for (Path folder : links.largeFolders) {
       try {
-        links.consent.addSearched(folder);
+        links.facts.add(SEARCHED, folder.toString());
       } catch (IOException unsaved) {
         // A home on a full disk must open. The next lab searches the folder again.
       }
@@ -93,7 +95,7 @@ public final class HomeLinks {
   public static void acceptAll(Path home) throws IOException {
     HomeLinks links = new HomeLinks(home);
     for (var link : links.unknown.entrySet()) {
-      links.consent.acceptLink(link.getKey(), link.getValue());
+      links.facts.add(LINK, link.getKey().toString(), link.getValue().toString());
     }
   }
 
@@ -117,12 +119,13 @@ public final class HomeLinks {
       var attributes = Files.readAttributes(entry, BasicFileAttributes.class, NOFOLLOW_LINKS);
       if (attributes.isSymbolicLink()) {
         Path target = Files.readSymbolicLink(entry);
-        if (!consent.allowsLink(name, target)) {
+        if (!facts.has(LINK, name.toString(), target.toString())) {
           unknown.put(name, target);
         }
       } else if (attributes.isDirectory() && !NOT_ENTERED.matcher(name.toString()).matches()) {
         boolean bulk = BULK.matcher(name.toString()).matches();
-        for (Path child : bulk && consent.wasSearched(name) ? List.<Path>of() : entries(entry)) {
+        for (Path child :
+            bulk && facts.has(SEARCHED, name.toString()) ? List.<Path>of() : entries(entry)) {
           count += search(child);
         }
         if (bulk && count > LARGE) {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sandstore.lab.consent.ConsentStore;
 import sandstore.lab.syntax.UsageException;
 
 class HomeLinksTest {
@@ -78,7 +77,7 @@ class HomeLinksTest {
       Files.createFile(chunks.resolve("chunk" + i));
     }
     LabHome.open(home).close();
-    assertThat(new ConsentStore(home).wasSearched(Path.of("node1/chunks"))).isTrue();
+    assertThat(new HomeFacts(home).has("searched", "node1/chunks")).isTrue();
     copy(home, "copy");
     link("copy/node1/chunks/link", scratch.resolve("mine"));
     assertRefused("copy", "chunks/link");
