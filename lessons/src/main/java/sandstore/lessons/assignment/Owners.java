@@ -150,7 +150,7 @@ final class Owners {
     upload.platform().ifPresent(name -> byAccount.putIfAbsent(name.account(), files.who()));
     if (unlisted) {
       files.remarks().add("this id is not on the roster");
-    } else if (!files.who().ids().contains(id)) {
+    } else if (!files.who().ids().contains(id) && !roster.single()) {
       files
           .remarks()
           .add("the work has the id " + id.id() + (decided ? ", and counts by your decision" : ""));

@@ -87,8 +87,11 @@ record Toolchain(Map<String, Path> commands, List<Path> files, Map<String, Strin
   /** Empty if this machine lacks the language. */
   static Optional<Toolchain> find(Interpreter language, Path folder)
       throws IOException, InterruptedException {
+    ProcessBuilder question = question(language);
+    // Go refuses to work without a cache, and a service may set no home.
+    question.environment().put("GOCACHE", folder.toAbsolutePath().resolve("go-list").toString());
     List<Path> paths =
-        Output.of(ProgramLauncher.UNCONFINED, folder, question(language))
+        Output.of(ProgramLauncher.UNCONFINED, folder, question)
             .pathsAfter(language == Interpreter.JAVA ? JAVA_HOME : ANSWER);
     if (paths.isEmpty()) {
       return Optional.empty();
