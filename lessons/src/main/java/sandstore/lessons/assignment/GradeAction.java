@@ -45,9 +45,9 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     Path decisionFile = decisionFile(file);
     DecisionFile decisions = DecisionFile.read(decisionFile);
     List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
-    classFiles.add(decisionFile);
     GradeOutputs outputs = GradeOutputs.of(output, options, assignment, listed, classFiles);
     classFiles.addAll(outputs.paths());
+    classFiles.add(decisionFile);
     GradingLimits limits =
         new GradingLimits(context, options.timeLimit, options.allowances, classFiles);
     if (assignment.runsPrograms()) {

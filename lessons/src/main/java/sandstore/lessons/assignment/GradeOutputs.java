@@ -23,7 +23,7 @@ record GradeOutputs(
   /**
    * Finds the files that the options name.
    *
-   * @param inputs the files of the class
+   * @param inputs the submissions
    */
   static GradeOutputs of(
       LessonOutput output,
