@@ -76,9 +76,10 @@ record RosterTable(
     RosterTable best =
         Collections.max(
             tables,
-            Comparator.comparing(
+            Comparator.comparingInt(
                     (RosterTable one) -> one.header.map(row -> row.filled().size()).orElse(0))
-                .thenComparing(one -> one.rows.stream().mapToInt(row -> row.cells().size()).sum()));
+                .thenComparingInt(
+                    one -> one.rows.stream().mapToInt(row -> row.cells().size()).sum()));
     for (Row row : best.rows) {
       if (row.cells().isEmpty()) {
         throw best.refusal(row, "opens a quote that does not end", "remove it, or close it");

@@ -121,7 +121,7 @@ record PartSource(PartKind kind, String name, Optional<Path> file, Optional<Prog
     }
     language.ifPresent(known -> Splitter.on(' ').split(known.command()).forEach(words::add));
     files.forEach(source -> words.add("./" + source));
-    return words;
+    return List.copyOf(words);
   }
 
   Path folder() {
