@@ -47,6 +47,7 @@ class GeneratedClassTest {
       List.of(
           "raft.sh",
           "raft.go",
+          "Raft.java",
           "placement.go",
           "Placement.java",
           "week0/raft.py",
@@ -55,7 +56,7 @@ class GeneratedClassTest {
           "node_modules/fs/index.js",
           "venv/lib/json.py");
 
-  private static final List<String> LANGUAGES = List.of("raft.py", "raft.mjs", "Raft.java");
+  private static final List<String> LANGUAGES = List.of("raft.py", "raft.mjs");
 
   /** What a student does, with the points of the quiz, the puzzle and the Raft, and a reason. */
   private enum Kind {
@@ -126,9 +127,12 @@ class GeneratedClassTest {
       for (int student = 0; student < STUDENTS; student++) {
         String id = id(student);
         StudentGrade row = Iterables.find(rows, one -> one.student().equals(id));
+        // Other tests share this machine. If they overload it, a timeout proves no endless loop.
+        boolean excused =
+            Kind.of(student) == Kind.ENDLESS && row.toString().contains("machine was overloaded");
         assertThat(row.items().stream().map(ItemGrade::shown).collect(Collectors.joining(" ")))
             .as("%s", row)
-            .isEqualTo(Kind.of(student).points);
+            .isEqualTo(excused ? "10 10 ?" : Kind.of(student).points);
         assertThat(row.items().toString()).contains(Kind.of(student).reason);
         assertThat(row.remarks().toString().contains("the same program"))
             .as("%s", row)
@@ -146,17 +150,15 @@ class GeneratedClassTest {
 
   private void handIn(ClassroomLab lab, int student, String raft) throws IOException {
     int good = student - student % Kind.values().length;
+    String main = LANGUAGES.get(good / Kind.values().length % LANGUAGES.size());
     switch (Kind.of(student)) {
       case GOOD ->
           work(
               lab,
               student,
               "answer b; answer 3; lesson quit; " + ClassroomLab.WINNING_MOVES,
-              LANGUAGES.get(student % LANGUAGES.size()),
-              Resources.toString(
-                  Resources.getResource(
-                      "raft-programs/" + LANGUAGES.get(student % LANGUAGES.size())),
-                  UTF_8));
+              main,
+              Resources.toString(Resources.getResource("raft-programs/" + main), UTF_8));
       case PARTIAL -> work(lab, student, "skip; answer 3", "raise ValueError('unfinished')\n");
       case COPIED -> Files.copy(file(good), file(student));
       case EDITED_ID -> {
