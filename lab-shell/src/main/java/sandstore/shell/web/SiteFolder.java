@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import sandstore.lab.Lab;
@@ -61,7 +62,8 @@ public final class SiteFolder implements LessonSite {
       List<Callable<Void>> jobs = new ArrayList<>();
       for (Lesson lesson : lessons) {
         jobs.add(() -> {
-          Optional<SiteLesson.Recording> recording = record(trial, lesson, folder.paths(), each);
+          Optional<SiteLesson.Recording> recording =
+              record(trial, lesson, folder.paths(), each, players::isShutdown);
           if (recording.isPresent()) {
             add(lesson, recording.get(), index, folder, page);
           }
@@ -81,10 +83,14 @@ public final class SiteFolder implements LessonSite {
   }
 
   private Optional<SiteLesson.Recording> record(
-      LessonTrial trial, Lesson lesson, PathRedactor paths, Consumer<LessonTrial.Result> each)
+      LessonTrial trial,
+      Lesson lesson,
+      PathRedactor paths,
+      Consumer<LessonTrial.Result> each,
+      BooleanSupplier stopped)
       throws Exception {
     Optional<RecordedCards> solutions =
-        play(Optional.empty(), paths, screen -> trial.cards(lesson, screen), each);
+        play(Optional.empty(), paths, screen -> trial.cards(lesson, screen), each, stopped);
     if (solutions.isEmpty()) {
       return Optional.empty();
     }
@@ -93,7 +99,7 @@ public final class SiteFolder implements LessonSite {
       Optional<RecordedCards.Stop> task =
           solutions.get().stops().stream().filter(stop -> stop.part().equals(way.of())).findFirst();
       if (!way.right() && task.isPresent()) {
-        play(task, paths, screen -> trial.cards(lesson, way, screen), each)
+        play(task, paths, screen -> trial.cards(lesson, way, screen), each, stopped)
             .ifPresent(cards -> wrongPaths.put(way, cards));
       }
     }
@@ -104,7 +110,8 @@ public final class SiteFolder implements LessonSite {
       Optional<RecordedCards.Stop> fork,
       PathRedactor paths,
       Function<Function<Lab, LearnerScreen>, LessonTrial.Walk> walk,
-      Consumer<LessonTrial.Result> each)
+      Consumer<LessonTrial.Result> each,
+      BooleanSupplier stopped)
       throws Exception {
     for (int attempt = 1, failures = 0; ; attempt++) {
       // Earlier cards can replace the first leader. Then another one may lead to the same nodes.
@@ -123,6 +130,9 @@ public final class SiteFolder implements LessonSite {
                 .call();
       } finally {
         made.forEach(RecordedCards::close);
+      }
+      if (stopped.getAsBoolean()) { // a line that Ctrl-C has ended looks like a failed attempt
+        throw new InterruptedException();
       }
       failures += made.stream().anyMatch(RecordedCards::namesOtherNodes) ? 0 : 1;
       if (result.passed() || failures == ATTEMPTS || attempt == ATTEMPTS_FOR_SAME_NODES) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -34,6 +35,7 @@ import sandstore.client.Sandstore;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lessons.catalog.AddedLessons;
 import sandstore.lessons.script.Lesson;
@@ -62,6 +64,8 @@ class BystandersTest {
 
   /** They need {@code --force} even for their own output. */
   private static final String NEVER_REPLACES = "(lesson site|assignment autograder) .*";
+
+  private static final String PLAYS_LESSONS = "(lesson|puzzle) (site|test).*";
 
   private static final String STARTS_LOAD = "(users|workload) start.*";
 
@@ -352,6 +356,12 @@ class BystandersTest {
     Uninterruptibles.joinUninterruptibly(command, PATIENCE);
     command.interrupt();
     int status = Futures.getUnchecked(result).status();
+    if (line.matches(PLAYS_LESSONS)) {
+      assertThat(
+              Objects.requireNonNullElse(LabHome.trials(lab.home()).toFile().list(), new String[0]))
+          .as("the clusters that %s has left after Ctrl-C", line)
+          .noneMatch(folder -> folder.startsWith("lesson"));
+    }
     if (status == 2) {
       return;
     }
