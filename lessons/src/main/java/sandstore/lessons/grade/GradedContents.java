@@ -11,10 +11,12 @@ import sandstore.lab.output.ContentPolicy;
 /**
  * The contents that stay in the recordings of a submission. Grading evaluates the lesson's
  * conditions again. So besides typed texts, a content stays if it has only words that these
- * conditions quote: they are the lesson's, however the learner has stored them.
+ * conditions quote: they are the lesson's, however the learner has stored them. For the same
+ * reason, a checksum stays if the lesson has that number.
  */
-record GradedContents(Set<String> quotedWords) implements ContentPolicy {
+record GradedContents(Set<String> quotedWords, Set<String> numbers) implements ContentPolicy {
   private static final Pattern LITERAL = Pattern.compile("(?<![\\p{L}\\d])'[^'\\n]*'");
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final Pattern WORD = Pattern.compile("[^\\s,|']+");
 
   static GradedContents of(String lessonSource) {
@@ -23,6 +25,11 @@ record GradedContents(Set<String> quotedWords) implements ContentPolicy {
             .matcher(lessonSource)
             .results()
             .flatMap(literal -> words(literal.group()).stream())
+            .collect(Collectors.toUnmodifiableSet()),
+        NUMBER
+            .matcher(lessonSource)
+            .results()
+            .map(MatchResult::group)
             .collect(Collectors.toUnmodifiableSet()));
   }
 
@@ -30,6 +37,11 @@ record GradedContents(Set<String> quotedWords) implements ContentPolicy {
   public boolean allows(String content, boolean typed) {
     List<String> words = words(content);
     return typed || (!words.isEmpty() && quotedWords.containsAll(words));
+  }
+
+  @Override
+  public boolean allowsChecksum(int crc32c) {
+    return numbers.contains(Long.toString(Math.abs((long) crc32c)));
   }
 
   private static List<String> words(String text) {

@@ -12,7 +12,14 @@ final class GradedContentsTest {
           """
           The client's secret isn't graded.
           check read: event.shown == 'tea 2' && ['-book', 'pen'].all(item, true)
+          check stored: event.crc32c in [421558866, -127631034]
           """);
+
+  @Test
+  void aChecksumStaysOnlyIfTheChecksNameIt() {
+    assertThat(List.of(421558866, -127631034)).allMatch(graded::allowsChecksum);
+    assertThat(List.of(42155886, Integer.MIN_VALUE)).noneMatch(graded::allowsChecksum);
+  }
 
   @Test
   void aContentOfUnknownOriginStaysOnlyIfTheChecksQuoteAllItsWords() {

@@ -16,4 +16,9 @@ public interface ContentPolicy {
    * @param typed whether it was typed with {@code --text}, or made by the lab
    */
   boolean allows(String content, boolean typed);
+
+  /** Whether the CRC32C of a chunk may stay, because its reader knows that content already. */
+  default boolean allowsChecksum(int crc32c) {
+    return false;
+  }
 }

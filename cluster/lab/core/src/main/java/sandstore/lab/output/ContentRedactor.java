@@ -32,7 +32,8 @@ import sandstore.proto.ValueVersion;
  *   <li>A short content stays only if the {@link ContentPolicy} allows it. Otherwise the event
  *       looks like that of a long file.
  *   <li>A hash would give a short content away, because a program can try each PIN. So each SHA-256
- *       is replaced by an alias, which shows only which contents are equal. Checksums are removed.
+ *       is replaced by an alias, which shows only which contents are equal. Checksums are removed,
+ *       unless the policy allows them.
  *   <li>A sentence keeps a quotation only if that content has stayed in an earlier event.
  * </ul>
  */
@@ -94,7 +95,10 @@ final class ContentRedactor {
               .setSha256(alias(version.getSha256()))
               .clearValue()
               .build();
-      case ChunkStored stored -> stored.toBuilder().clearCrc32C().build();
+      case ChunkStored stored ->
+          policy.allowsChecksum(stored.getCrc32C())
+              ? stored
+              : stored.toBuilder().clearCrc32C().build();
       case EntriesAppended entries -> entries.toBuilder().clearChecksums().build();
       case RequestServed request -> request.toBuilder().clearVariant().build();
       case InvariantJudged _, InvariantPicture _, ClockChanged _, ClockStepped _, ClockPicture _ ->
