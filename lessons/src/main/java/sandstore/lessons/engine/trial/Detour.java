@@ -186,7 +186,9 @@ final class Detour implements LearnerScreen {
     if (!next.isEmpty() && !next.equals(Obstacle.RETRY)) {
       String move = WrongMoves.draw(task, next, lab.view(), random);
       typed.add("(wrong) " + move);
-      var unused = typeWithin(lab, move, PATIENCE);
+      // After Ctrl-C a node still starts, and would change the cluster while the hints are
+      // followed.
+      var unused = typeWithin(lab, move, move.matches("(re)?start .*") ? TIMEOUT : PATIENCE);
       afterMistake = true;
       slips++;
     }
