@@ -20,7 +20,7 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/build-tools
       - run: mvn --batch-mode test
       # Linux takes the fallbacks that macOS must find by itself.
@@ -38,14 +38,16 @@ jobs:
     timeout-minutes: 60
     steps:
       - run: apt-get update -qq && apt-get install -y -qq procps
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the linters check what has changed since the commit in .ci/linted
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Only an argument of Maven overrides a property of the POM.
       - run: echo "-Dsource.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >>.mvn/maven.config
       - run: git update-index --assume-unchanged .mvn/maven.config # or lab --version says dirty
       - uses: ./.github/actions/build-tools
       - run: .ci/run
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: zip
           path: lab-shell/target/sandstore-*.zip
@@ -56,16 +58,16 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: zip
       - run: .ci/check-archive "$(lab-shell/packaging/with-java sandstore-lab-*.zip)"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: with-java
           path: sandstore-lab-*.tar.gz
@@ -81,7 +83,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       # This fails if the tag is not the version of the build.
@@ -101,12 +103,12 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: zip
       - run: .ci/check-archive "$(lab-shell/packaging/with-java sandstore-lab-*.zip)"

@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 240
     steps:
       - run: apt-get update -qq && apt-get install -y -qq procps
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: ./.github/actions/build-tools
       - run: .ci/run --processes

@@ -15,7 +15,7 @@ jobs:
     outputs:
       parts: ${{ steps.list.outputs.parts }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - id: list
         run: echo "parts=$(.ci/prove | jq --raw-input . | jq --slurp --compact-output .)" >>"$GITHUB_OUTPUT"
 
@@ -32,7 +32,7 @@ jobs:
     timeout-minutes: 35
     steps:
       - run: apt-get update -qq && apt-get install -y -qq procps golang-go
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # UpgradeTest builds a released commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -43,7 +43,7 @@ jobs:
         env:
           PART: ${{ matrix.part }}
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ matrix.part }}
           path: '**/target/reports-*'

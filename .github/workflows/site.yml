@@ -11,12 +11,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/build-tools
       - run: lab-shell/lab -c 'lesson site sandstore-site' && zip -r -q sandstore-site.zip sandstore-site
         env:
           LAB_ARCHIVES: now
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: site
           path: sandstore-site.zip

@@ -1,20 +1,20 @@
 name: build-tools
-description: Installs Java, Maven, and micromamba, with which .ci/install-tools gets geckodriver
+description: Installs Java 25, Maven 3.10, Node.js 26, and micromamba, with which .ci/install-tools gets geckodriver
 
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: 25
         cache: maven
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
+    - uses: actions/setup-node@v7
+      with:
+        node-version: 26
     # Debian and the runners have an older Maven.
     - shell: bash
       run: |
-        version=3.10.3
-        curl --fail --silent --show-error --location \
-          "https://archive.apache.org/dist/maven/maven-3/$version/binaries/apache-maven-$version-bin.tar.gz" |
-          tar -x -z -C "$RUNNER_TEMP"
-        echo "$RUNNER_TEMP/apache-maven-$version/bin" >>"$GITHUB_PATH"
+        .ci/install-maven "$RUNNER_TEMP/maven"
+        echo "$RUNNER_TEMP/maven/bin" >>"$GITHUB_PATH"
