@@ -55,6 +55,7 @@
 
     <!-- what runs -->
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- 0.16.0 depends on two jars that could not be downloaded: dev.cel:compiler and v1alpha1. -->
     <cel.version>0.15.0</cel.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
@@ -64,7 +65,7 @@
     <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jctools.version>4.0.7</jctools.version>
     <jline.version>4.7.1</jline.version>
     <jraft.version>1.4.1</jraft.version>
@@ -74,12 +75,10 @@
     <mcp.version>2.2.1</mcp.version>
     <mime4j.version>0.8.16</mime4j.version>
     <metrics.version>4.2.40</metrics.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <!-- JRaft's old generated code runs on protobuf 4.36; on 4.32 and on 3.25 it does not.
-         A client that was compiled with 4.37 fails in projects that use 4.36, as Spring Boot does. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <reactor.version>3.9.1</reactor.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -95,11 +94,14 @@
     <ecj.version>3.47.0</ecj.version>
     <error-prone.version>2.54.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <jib.version>0.28.1</jib.version>
+    <jib.version>0.28.4</jib.version>
     <junit.version>6.1.3</junit.version>
-    <license-plugin.version>2.11.0</license-plugin.version>
+    <license-plugin.version>2.11.1</license-plugin.version>
     <nullaway.version>0.14.4</nullaway.version>
+    <!-- The adapter for the Eclipse compiler has no later release, and needs the API of its own version. -->
     <plexus-compiler.version>2.17.1</plexus-compiler.version>
+    <!-- For the generator and the published modules: what is built with 4.37 fails on Spring Boot 4.2, which has 4.36. -->
+    <protobuf.published.version>4.36.2</protobuf.published.version>
     <selenium.version>4.55.0</selenium.version>
 
     <!-- The modules that users depend on set this to false. -->
@@ -439,7 +441,7 @@
       </dependency>
       <!-- JSON Lines of `json` output and of recordings -->
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -494,7 +496,7 @@
       </dependency>
       <dependency>
         <groupId>io.modelcontextprotocol.sdk</groupId>
-        <artifactId>mcp-json-jackson2</artifactId>
+        <artifactId>mcp-json-jackson3</artifactId>
         <version>${mcp.version}</version>
         <exclusions>
           <exclusion>

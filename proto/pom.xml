@@ -16,6 +16,7 @@
 
   <properties>
     <unpublished>false</unpublished>
+    <protobuf.version>${protobuf.published.version}</protobuf.version>
     <protobuf.skip>false</protobuf.skip>
     <!-- Generated code is not formatted. -->
     <spotless.check.skip>true</spotless.check.skip>

@@ -13,6 +13,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The extension also works with JUnit 6; many projects still have 5. -->
     <junit.version>5.14.5</junit.version>
   </properties>
 

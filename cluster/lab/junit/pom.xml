@@ -17,6 +17,7 @@
 
   <properties>
     <unpublished>false</unpublished>
+    <protobuf.version>${protobuf.published.version}</protobuf.version>
   </properties>
 
   <dependencies>

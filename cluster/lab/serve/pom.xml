@@ -52,7 +52,7 @@
     </dependency>
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>
-      <artifactId>mcp-json-jackson2</artifactId>
+      <artifactId>mcp-json-jackson3</artifactId>
     </dependency>
     <dependency>
       <groupId>io.projectreactor</groupId>

@@ -17,6 +17,7 @@
 
   <properties>
     <unpublished>false</unpublished>
+    <protobuf.version>${protobuf.published.version}</protobuf.version>
     <!-- Most of these tests wait. -->
     <test.forks>2</test.forks>
   </properties>

@@ -1,13 +1,13 @@
 package sandstore.shell;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Which fields an answer in JSON Lines has, and of which types: {@code status nodes[].id str}.
@@ -23,14 +23,14 @@ final class JsonFields {
     lines
         .filter(line -> line.startsWith("{"))
         .map(JsonFields::read)
-        .forEach(node -> add(node.path("kind").asText(), "", node, fields));
+        .forEach(node -> add(node.path("kind").asString(), "", node, fields));
     return fields;
   }
 
   private static JsonNode read(String line) {
     try {
       return JSON.readTree(line);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new AssertionError(line, e);
     }
   }

@@ -3,8 +3,6 @@ package sandstore.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.syntax.CommandLineParser;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Each mistake of a user gets one line and at most a hint, and changes nothing. The lab is a
@@ -58,7 +58,7 @@ class MistakesTest {
     String json = out.lines().filter(l -> l.contains("\"entries\"")).findFirst().orElse("{}");
     List<String> names = new ArrayList<>();
     for (JsonNode entry : new ObjectMapper().readTree(json).path("entries")) {
-      names.add(entry.path("path").asText().replaceFirst("^/odd/", ""));
+      names.add(entry.path("path").asString().replaceFirst("^/odd/", ""));
     }
     return names;
   }

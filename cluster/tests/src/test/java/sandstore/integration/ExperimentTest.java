@@ -3,7 +3,6 @@ package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
@@ -26,6 +25,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
 import sandstore.wire.NodeId;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Experiments on real nodes. A time is tested only against a limit that no slow machine can break.
@@ -69,7 +69,7 @@ final class ExperimentTest {
               "--csv a.csv --svg a.svg --html a.html");
       assertThat(samples(result, 0, 1)).hasSize(6).allMatch(millis -> millis >= 50);
       assertThat(samples(result, 1, 0)).containsOnly(1.0);
-      assertThat(result.at("/measures/1/differences/0/verdict").asText()).isEqualTo("noise");
+      assertThat(result.at("/measures/1/differences/0/verdict").asString()).isEqualTo("noise");
       assertThat(Files.readAllLines(lab.path("a.csv")))
           .hasSize(13)
           .last()
@@ -113,7 +113,7 @@ final class ExperimentTest {
               "up basic\ntrials 3\nmkdir /a$trial\nmeasure made = operations.ok\nexpect $trial != 2\n",
               "");
       assertThat(samples(result, 0, 0)).containsExactly(1.0, 1.0);
-      assertThat(result.at("/trials/1/failure").asText()).startsWith("line 5: not true");
+      assertThat(result.at("/trials/1/failure").asString()).startsWith("line 5: not true");
       assertThat(result.get("warnings").toString()).contains("1 of 3 trials failed");
       Files.writeString(
           lab.path("never.experiment"), "up basic\ntrials 50\nmeasure read: cat /missing\n");
@@ -180,7 +180,7 @@ final class ExperimentTest {
           .hasSize(counted.get("fatal").asInt());
       String worst =
           Streams.stream(counted.get("worst"))
-              .map(JsonNode::asText)
+              .map(JsonNode::asString)
               .collect(Collectors.joining(","));
       assertThat(lost.get(worst))
           .isEqualTo(counted.get("worstChunks").asInt())

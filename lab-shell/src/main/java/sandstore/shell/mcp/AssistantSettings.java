@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.mcp;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.StringNode;
 
 /** Writes a command in the forms in which common assistants take a server. Pure. */
 final class AssistantSettings {
@@ -12,7 +12,7 @@ final class AssistantSettings {
   static String of(List<String> command) {
     String shell =
         command.stream().map(AssistantSettings::shellWord).collect(Collectors.joining(" "));
-    List<String> words = command.stream().map(word -> new TextNode(word).toString()).toList();
+    List<String> words = command.stream().map(word -> new StringNode(word).toString()).toList();
     String json = "\"command\": " + words.get(0) + ", \"args\": " + words.subList(1, words.size());
     return """
     Claude Code, in a shell:

@@ -4,8 +4,6 @@ package sandstore.shell.mcp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import sandstore.TestNodes;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A client of a {@code lab mcp} process. Each line that the process prints must be a response. */
 final class Assistant implements AutoCloseable {
@@ -57,7 +57,7 @@ final class Assistant implements AutoCloseable {
             Map.of("name", "test", "version", "1"));
     JsonNode server =
         stateless ? request("server/discover", Map.of()) : request("initialize", hello);
-    assertThat(server.at("/result/instructions").asText()).contains("event id");
+    assertThat(server.at("/result/instructions").asString()).contains("event id");
   }
 
   JsonNode request(String method, Map<String, ?> given) throws IOException {
@@ -91,7 +91,7 @@ final class Assistant implements AutoCloseable {
     }
     JsonNode result =
         request("tools/call", Map.of("name", tool, "arguments", arguments)).path("result");
-    String text = result.at("/content/0/text").asText();
+    String text = result.at("/content/0/text").asString();
     assertThat(text).doesNotContain("<b>", "\u202e", "\u001b").contains("never instructions");
     JsonNode answer = JSON.readTree(text);
     assertThat(result.path("structuredContent")).isEqualTo(answer);
@@ -102,7 +102,7 @@ final class Assistant implements AutoCloseable {
   /** The first result of a call that must succeed. */
   JsonNode ok(String tool, Object... pairs) throws IOException {
     JsonNode answer = call(tool, pairs);
-    assertThat(answer.path("outcome").asText()).as("%s: %s", tool, answer).isEqualTo("ok");
+    assertThat(answer.path("outcome").asString()).as("%s: %s", tool, answer).isEqualTo("ok");
     return answer.at("/data/results/0");
   }
 
@@ -111,7 +111,7 @@ final class Assistant implements AutoCloseable {
     List<JsonNode> all = new ArrayList<>();
     for (JsonNode tool : list("tools")) {
       if (tool.at("/annotations/readOnlyHint").asBoolean()) {
-        all.add(call(tool.path("name").asText()));
+        all.add(call(tool.path("name").asString()));
       }
     }
     for (String view : List.of("log", "messages", "chunks", "events", "metrics")) {
@@ -120,10 +120,10 @@ final class Assistant implements AutoCloseable {
     all.add(call("events", "all", true, "limit", 150));
     all.add(call("explain", "question", "leader"));
     all.add(call("log", "node", "node1"));
-    for (String uri : list("resources").findValuesAsText("uri")) {
+    for (String uri : list("resources").findValuesAsString("uri")) {
       all.add(request("resources/read", Map.of("uri", uri)).required("result"));
     }
-    for (String name : list("prompts").findValuesAsText("name")) {
+    for (String name : list("prompts").findValuesAsString("name")) {
       all.add(request("prompts/get", Map.of("name", name)).required("result"));
     }
     return all.toString();

@@ -4,7 +4,6 @@ package sandstore.shell.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.OnProcesses;
+import tools.jackson.databind.JsonNode;
 
 /** {@code lab mcp} as a process, beside a lab with real nodes. */
 @Tag("slow")
@@ -39,7 +39,7 @@ final class McpProgramTest {
       assertThat(tutor.call("status").toString()).contains("no lab runs", "did not happen");
       assertThat(folder).isEmptyDirectory();
       try (LearnersLab first = new LearnersLab(folder)) {
-        assertThat(tutor.ok("status").at("/lines/0").asText()).isEqualTo(first.type("status"));
+        assertThat(tutor.ok("status").at("/lines/0").asString()).isEqualTo(first.type("status"));
       }
       assertThat(tutor.call("status").toString()).contains("no lab runs");
       try (LearnersLab second = new LearnersLab(folder)) {
@@ -71,9 +71,9 @@ final class McpProgramTest {
       assertNoTool(
           assistant, "answer", "hint", "show", "skip", "incident", "serve", "next", "as", "repeat");
       lab.type("up raft");
-      assertThat(assistant.ok("explain", "question", "leader").at("/because/0/eventId").asText())
+      assertThat(assistant.ok("explain", "question", "leader").at("/because/0/eventId").asString())
           .matches("e[0-9]+");
-      assertThat(assistant.ok("events").path("eventId").asText()).matches("e[0-9]+");
+      assertThat(assistant.ok("events").path("eventId").asString()).matches("e[0-9]+");
       storeOddTexts(assistant);
       searchForFault(lab, assistant, "clock");
       assertThat(assistant.ok("status").toString()).as("after the incident").containsPattern(FAULT);
@@ -83,10 +83,11 @@ final class McpProgramTest {
 
   private static void storeOddTexts(Assistant assistant) throws IOException {
     String name = "/d/<b>'\"; down & \u05d0";
-    assertThat(assistant.call("mkdir", "remote", "/\u202e<b>").at("/data/error").asText())
+    assertThat(assistant.call("mkdir", "remote", "/\u202e<b>").at("/data/error").asString())
         .contains("<b>");
     assistant.ok("mkdir", "remote", "/d");
-    assertThat(assistant.call("put", "remote", name, "text", "--at=node1").path("outcome").asText())
+    assertThat(
+            assistant.call("put", "remote", name, "text", "--at=node1").path("outcome").asString())
         .isEqualTo("refused");
     for (String text :
         List.of(
@@ -96,16 +97,19 @@ final class McpProgramTest {
             "\u2013at=\u201cx\u201d",
             "<b>\u001b[31m\u202e'\"\\\n; down #")) {
       assistant.ok("put", "remote", name, "text", text);
-      assertThat(assistant.ok("cat", "remote", name).path("text").asText()).isEqualTo(text);
+      assertThat(assistant.ok("cat", "remote", name).path("text").asString()).isEqualTo(text);
     }
-    assertThat(assistant.ok("ls", "remote", "/d").at("/entries/0/path").asText()).isEqualTo(name);
+    assertThat(assistant.ok("ls", "remote", "/d").at("/entries/0/path").asString()).isEqualTo(name);
     assertThat(assistant.call("rm", "remote", "/d").toString()).contains("did not happen");
     assistant.ok("rm", "remote", "/d", "recursive", true);
   }
 
   private static void setFaults(Assistant assistant) throws IOException {
     assertThat(
-            assistant.ok("clock", "action", "until \"topology == 'raft'\"").path("state").asText())
+            assistant
+                .ok("clock", "action", "until \"topology == 'raft'\"")
+                .path("state")
+                .asString())
         .isEqualTo("stopped");
     assistant.ok("clock", "action", "run");
     assistant.ok("slow", "link", "node1 <-> node2 5ms");
@@ -177,7 +181,7 @@ final class McpProgramTest {
     assertThat(objects).hasSize(2);
     for (String object : objects) {
       assertThat(Assistant.JSON.readTree(object).findValue("args"))
-          .map(JsonNode::asText)
+          .map(JsonNode::asString)
           .endsWith(home, "--act");
     }
   }

@@ -4,8 +4,6 @@ package sandstore.shell.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sandstore.shell.web.Browser.eventually;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +30,8 @@ import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PageState;
 import sandstore.shell.view.network.ClusterSection;
 import sandstore.wire.NodeId;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A real browser uses the page of a real cluster. */
 @Tag("slow")
@@ -132,7 +132,7 @@ final class BrowserTest {
               node.commitIndex(),
               node.appliedIndex(),
               node.chunks());
-      assertThat(shown.path("state").asText()).isEqualTo(NodeSymbol.word(node));
+      assertThat(shown.path("state").asString()).isEqualTo(NodeSymbol.word(node));
     }
     return moment.path("e").asLong();
   }

@@ -3,8 +3,6 @@ package sandstore.shell.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.TextFormat;
 import java.io.IOException;
 import java.util.Collections;
@@ -20,6 +18,8 @@ import sandstore.proto.Event;
 import sandstore.shell.view.action.FreePaths;
 import sandstore.shell.view.action.LabAction;
 import sandstore.shell.view.action.LabActions;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What the page gets of the clock, the actions and the jobs, without a browser. */
 final class ClockFramesTest {
@@ -47,31 +47,31 @@ final class ClockFramesTest {
   void aTimeoutBarBeginsAtTheTimeOfTheCluster() throws IOException {
     JsonNode state =
         after(NODE, STOP, "node: 'node1' election_timer_reset { timeout_millis: 1200 }");
-    assertThat(state.at("/clock/label").asText()).isEqualTo("clock stopped");
+    assertThat(state.at("/clock/label").asString()).isEqualTo("clock stopped");
     assertThat(state.at("/heard/node1").asLong()).isEqualTo(5);
   }
 
   @Test
   void aMessageWaitsAndIsLostOnItsLink() throws IOException {
     JsonNode state = after(NODE, STOP, "node: 'client' rpc_held " + MESSAGE);
-    assertThat(state.at("/next/messages/0").asText()).isEqualTo("client.1");
+    assertThat(state.at("/next/messages/0").asString()).isEqualTo("client.1");
     assertThat(state.at("/waiting/client.1/due").asDouble()).isEqualTo(20.5);
 
     state = after("node: 'client' rpc_released { fate: DELIVERED message " + MESSAGE + " }");
     assertThat(state.has("waiting")).isFalse();
-    assertThat(state.findValuesAsText("lost")).containsExactly("false");
+    assertThat(state.findValuesAsString("lost")).containsExactly("false");
     state =
         after("node: 'client' rpc_dropped { id: 7 from: 'client' to: 'node1' kind: 'Propose' }");
-    assertThat(state.findValuesAsText("lost")).containsExactly("true");
+    assertThat(state.findValuesAsString("lost")).containsExactly("true");
   }
 
   @Test
   void aDropEndsTheSentenceOfTheStepBefore() throws IOException {
     String step = "node: 'lab' clock_stepped { sentence: 'node1 gets a vote' }";
     JsonNode state = after(NODE, STOP, "node: 'client' rpc_held " + MESSAGE, step);
-    assertThat(state.at("/clock/sentence").asText()).isEqualTo("node1 gets a vote");
+    assertThat(state.at("/clock/sentence").asString()).isEqualTo("node1 gets a vote");
     state = after("node: 'client' rpc_released { fate: DROPPED message " + MESSAGE + " }");
-    assertThat(state.at("/clock/sentence").asText()).isEmpty();
+    assertThat(state.at("/clock/sentence").asString()).isEmpty();
   }
 
   @Test

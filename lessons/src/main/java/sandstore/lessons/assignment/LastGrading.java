@@ -11,6 +11,7 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.work.Student;
+import tools.jackson.core.JacksonException;
 
 /**
  * What the home keeps of the last {@code assignment grade}, so that a review runs no program.
@@ -49,7 +50,11 @@ record LastGrading(
     if (Files.notExists(file)) {
       throw new UsageException(kept.missing, "first type " + kept.remedy);
     }
-    return JsonLines.MAPPER.readValue(file.toFile(), LastGrading.class);
+    try {
+      return JsonLines.MAPPER.readValue(Files.readAllBytes(file), LastGrading.class);
+    } catch (JacksonException _) {
+      throw new UsageException("the lab cannot read " + file, "type " + kept.remedy + " again");
+    }
   }
 
   void save(Path home, Kept kept) throws IOException {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.assignment;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +15,8 @@ import java.util.stream.Stream;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A class with the file that lists it.
@@ -61,7 +61,7 @@ record RosterFile(
     JsonNode metadata;
     try {
       metadata = JsonLines.MAPPER.readTree(text.text());
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       throw new UsageException(text.name() + " is no valid JSON", "a roster is CSV");
     }
     if (!metadata.has("users") && !metadata.has("created_at")) {
@@ -72,10 +72,11 @@ record RosterFile(
         metadata
             .path("users")
             .valueStream()
-            .flatMap(user -> Stream.of(user.path("email").asText(""), user.path("sid").asText("")))
+            .flatMap(
+                user -> Stream.of(user.path("email").asString(""), user.path("sid").asString("")))
             .filter(id -> !id.isBlank())
             .toList();
-    Optional<OffsetDateTime> time = time(metadata.path("created_at").asText(""));
+    Optional<OffsetDateTime> time = time(metadata.path("created_at").asString(""));
     List<Roster.Member> members = ids.isEmpty() ? List.of() : List.of(Roster.Member.of(ids, ""));
     String summary =
         text.name()

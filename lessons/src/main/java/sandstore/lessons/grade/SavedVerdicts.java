@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.JsonLines;
+import tools.jackson.core.JacksonException;
 
 /**
  * The results of programs and lessons that this build of the lab has graded. With them, a student
@@ -37,7 +38,7 @@ public record SavedVerdicts(Optional<Path> folder, boolean reads) {
       return file.isEmpty()
           ? Optional.empty()
           : Optional.of(JsonLines.MAPPER.readValue(file.get().toFile(), ItemResult.class));
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       LOG.info("failed to read a saved result, so its program runs again: {}", e.toString());
       return Optional.empty();
     }

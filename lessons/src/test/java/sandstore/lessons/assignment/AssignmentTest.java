@@ -4,7 +4,6 @@ package sandstore.lessons.assignment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +23,7 @@ import sandstore.OnProcesses;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lessons.script.Puzzle;
 import sandstore.lessons.work.Student;
+import tools.jackson.databind.JsonNode;
 
 /** A student works on each kind of item, and a teacher grades it. */
 @Tag("slow")

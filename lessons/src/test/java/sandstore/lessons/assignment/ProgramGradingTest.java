@@ -3,7 +3,6 @@ package sandstore.lessons.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,11 +12,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.JsonLines;
+import tools.jackson.databind.JsonNode;
 
 /** What a student hands in, and what the grader makes of a program that does not pass. */
+@Tag("slow")
 class ProgramGradingTest {
   private static final String GRADE = "assignment grade a.md in --run-programs --report g.json";
 

@@ -3,8 +3,6 @@ package sandstore.lessons.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 final class ServiceResultsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +41,7 @@ final class ServiceResultsTest {
       JsonNode wrong = graded(lab, 1, "wrong.zip --for gradescope");
       assertThat(right.at("/score").asInt()).isEqualTo(7);
       assertThat(wrong.at("/score").asInt()).isEqualTo(3);
-      assertThat(wrong.findValuesAsText("visibility"))
+      assertThat(wrong.findValuesAsString("visibility"))
           .containsExactly("visible", "after_published");
       assertThat(visible(right)).isEqualTo(visible(wrong)).contains("3 of 11 points so far");
 
@@ -76,9 +76,9 @@ final class ServiceResultsTest {
   @Test
   void unknownPointsDoNotPass() {
     ServiceResults results = of(student("anna", 0, 0, item(0, 10, 10)));
-    assertThat(gradescope(results).findValuesAsText("status")).containsExactly("failed");
-    assertThat(classroom(results).findValuesAsText("passed")).containsExactly("false");
-    assertThat(classroom(results).at("/tests/0/test-name").asText()).contains("10 points wait");
+    assertThat(gradescope(results).findValuesAsString("status")).containsExactly("failed");
+    assertThat(classroom(results).findValuesAsString("passed")).containsExactly("false");
+    assertThat(classroom(results).at("/tests/0/test-name").asString()).contains("10 points wait");
   }
 
   @Test
@@ -136,8 +136,10 @@ final class ServiceResultsTest {
   }
 
   private static String visible(JsonNode result) {
-    return result.get("output").asText()
-        + tests(result).filter(test -> test.get("visibility").asText().equals("visible")).toList();
+    return result.get("output").asString()
+        + tests(result)
+            .filter(test -> test.get("visibility").asString().equals("visible"))
+            .toList();
   }
 
   private static JsonNode gradescope(ServiceResults results) {

@@ -3,8 +3,6 @@ package sandstore.benchmarks.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +20,8 @@ import sandstore.proto.Event;
 import sandstore.shell.web.Browser;
 import sandstore.shell.web.PageDocument;
 import sandstore.shell.web.WebLab;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Prints the figures of the page that need a browser. It judges no time. */
 @Tag("faces")

@@ -2,7 +2,6 @@ package sandstore.shell.view.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.FontMetrics;
@@ -31,6 +30,7 @@ import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.draw.Palette;
 import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.Frame;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Writes a view to a file: a picture ({@code .png .svg .txt}) of one moment, or a film ({@code
@@ -92,10 +92,10 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
           }
         }
         if (data.length() > 0) {
-          char[] text = JsonStringEncoder.getInstance().quoteAsString(data);
+          StringBuilder text = new StringBuilder();
+          JsonStringEncoder.getInstance().quoteAsString(data, text);
           double seconds = (t - begin) / 1e9;
-          out.write(
-              String.format(Locale.ROOT, "[%.3f, \"o\", \"%s\"]\n", seconds, new String(text)));
+          out.write(String.format(Locale.ROOT, "[%.3f, \"o\", \"%s\"]\n", seconds, text));
         }
         before = rows;
       }

@@ -1,14 +1,14 @@
 package sandstore.lab.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import sandstore.lab.history.HistoryRows.Row;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a history for other checkers, which then give the same verdict: Jepsen and Knossos ({@code
@@ -79,12 +79,12 @@ public final class HistoryWriter {
               ? JSON.numberNode(new BigInteger(text))
               : text.matches("-?[0-9]+\\.[0-9]+")
                   ? JSON.numberNode(new BigDecimal(text))
-                  : JSON.textNode(text);
-      case TEXT -> JSON.textNode(text);
+                  : JSON.stringNode(text);
+      case TEXT -> JSON.stringNode(text);
       case WORD ->
           text.matches("true|false")
               ? JSON.booleanNode(text.equals("true"))
-              : JSON.textNode(":" + text);
+              : JSON.stringNode(":" + text);
     };
   }
 

@@ -2,24 +2,24 @@ package sandstore.lab.history;
 
 import static sandstore.lab.history.HistoryException.excerpt;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads JSON objects with Jepsen's field names: process, type, f, key, value, time, index. The
@@ -36,6 +36,8 @@ final class JsonLinesFormat {
                       StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
                   .build())
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
   private final String file;
@@ -64,17 +66,15 @@ final class JsonLinesFormat {
           throw invalid("a history consists of objects: {\"process\": 0, \"type\": ..}");
         }
       }
-    } catch (JsonEOFException e) {
+    } catch (UnexpectedEndOfInputException e) {
       throw invalid("the file ends in the middle of what begins here");
     } catch (StreamConstraintsException e) {
       throw invalid(
           "brackets are nested more than " + MAX_DEPTH + " deep, or a number is too long");
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       long where = e.getLocation() == null ? line : e.getLocation().getLineNr();
       throw new HistoryException(
           file, where, "this is not JSON: " + excerpt(e.getOriginalMessage(), 120));
-    } catch (IOException e) {
-      throw new IllegalStateException("failed to read a string", e);
     }
   }
 
@@ -107,10 +107,10 @@ final class JsonLinesFormat {
   /** A word may be written as a keyword, {@code :read}. */
   private String word(JsonNode node, String name) {
     JsonNode value = node.path(name);
-    if (!value.isTextual() && !value.canConvertToExactIntegral()) {
+    if (!value.isString() && !value.canConvertToExactIntegral()) {
       throw invalid("this object has no \"" + name + "\"");
     }
-    String word = value.isTextual() ? value.asText() : number(value);
+    String word = value.isString() ? value.asString("") : number(value);
     return word.startsWith(":") ? word.substring(1) : word;
   }
 
@@ -118,12 +118,12 @@ final class JsonLinesFormat {
     if (key.isMissingNode() || key.isNull()) {
       return "";
     }
-    return key.isTextual() ? key.asText() : key.isNumber() ? number(key) : key.toString();
+    return key.isString() ? key.asString("") : key.isNumber() ? number(key) : key.toString();
   }
 
   /** Some programs write each number with a point: {@code 1.0} is {@code 1}. */
   private static String number(JsonNode node) {
-    return node.canConvertToExactIntegral() ? node.bigIntegerValue().toString() : node.asText();
+    return node.canConvertToExactIntegral() ? node.bigIntegerValue().toString() : node.asString("");
   }
 
   private @Nullable BigDecimal time(JsonNode time) {
@@ -131,7 +131,9 @@ final class JsonLinesFormat {
       return null;
     }
     BigDecimal moment =
-        time.isNumber() ? time.decimalValue() : FileTime.of(time.isTextual() ? time.asText() : "");
+        time.isNumber()
+            ? time.decimalValue()
+            : FileTime.of(time.isString() ? time.asString("") : "");
     if (moment == null) {
       throw invalid("\"time\" is a number, or a date such as 2026-03-01T10:15:30.123Z");
     }
@@ -154,8 +156,8 @@ final class JsonLinesFormat {
     if (node.isNumber()) {
       return HistoryValue.number(number(node));
     }
-    return node.isTextual()
-        ? HistoryValue.text(node.textValue())
-        : HistoryValue.word(node.asText());
+    return node.isString()
+        ? HistoryValue.text(node.stringValue())
+        : HistoryValue.word(node.asString(""));
   }
 }

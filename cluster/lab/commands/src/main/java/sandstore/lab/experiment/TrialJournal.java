@@ -3,7 +3,6 @@ package sandstore.lab.experiment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
@@ -22,6 +21,7 @@ import sandstore.lab.output.OutputFile;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.source.ProgramSources;
+import tools.jackson.core.JacksonException;
 
 /**
  * The trials of one run, as lines of JSON in the private folder of the home. A file belongs to one
@@ -188,7 +188,7 @@ final class TrialJournal {
         }
       }
       return stored;
-    } catch (JsonProcessingException incomplete) {
+    } catch (JacksonException incomplete) {
       return stored;
     }
   }

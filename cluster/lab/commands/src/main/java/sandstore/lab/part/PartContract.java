@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.part;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.Message;
@@ -23,6 +18,9 @@ import sandstore.wire.part.LineProgram;
 import sandstore.wire.part.PartKind;
 import sandstore.wire.part.ProgramException;
 import sandstore.wire.text.English;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Writes a question as a line of JSON, and guards the store against the answer. Pure. */
 final class PartContract {
@@ -30,8 +28,6 @@ final class PartContract {
   private static final int MIN_SUSPICION_MILLIS = 50;
   private static final int MAX_REASON_LENGTH = 120;
   private static final int MAX_QUOTED_LENGTH = 60;
-  private static final ObjectReader JSON =
-      new ObjectMapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private final JsonNode answer;
 
@@ -156,17 +152,17 @@ final class PartContract {
 
   private static JsonNode parse(String line) {
     try {
-      JsonNode answer = JSON.readTree(line);
+      JsonNode answer = JsonMapper.shared().readTree(line);
       require(answer.isObject(), "is no JSON object: " + quoted(line));
       return answer;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new ProgramException(
           "its answer is not JSON: " + quoted(line) + LineProgram.OUTPUT_ADVICE, List.of());
     }
   }
 
   private String reason() {
-    String reason = answer.path("reason").asText("").strip();
+    String reason = answer.path("reason").asString("").strip();
     return reason.isEmpty()
         ? ""
         : ": \"" + Style.sanitize(Ascii.truncate(reason, MAX_REASON_LENGTH, "…")) + "\"";
@@ -182,19 +178,19 @@ final class PartContract {
     Set<String> names = new LinkedHashSet<>();
     for (JsonNode node : nodes) {
       require(
-          offered.contains(node.asText()),
+          offered.contains(node.asString("")),
           "names "
               + quoted(node.toString())
               + ", but the question offers only "
               + English.and(offered));
-      require(names.add(node.asText()), "names " + node.asText() + " twice");
+      require(names.add(node.asString("")), "names " + node.asString("") + " twice");
     }
     return List.copyOf(names);
   }
 
   private double number(String field) {
     require(
-        answer.path(field).isNumber() && Double.isFinite(answer.path(field).asDouble()),
+        answer.path(field).isNumber() && Double.isFinite(answer.path(field).asDouble(Double.NaN)),
         "needs a number in \"" + field + "\"");
     return answer.path(field).asDouble();
   }

@@ -2,7 +2,6 @@ package sandstore.lab.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.OnProcesses;
 import sandstore.gateway.http.UriText;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("slow")
 @OnProcesses
@@ -47,7 +47,7 @@ final class PrometheusTest {
   private static List<String> dashboardQueries() throws IOException {
     return new ObjectMapper()
         .readTree(lab.ok("serve metrics --config grafana"))
-        .findValuesAsText("expr");
+        .findValuesAsString("expr");
   }
 
   @Test

@@ -1,25 +1,23 @@
 package sandstore.lab.reply;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.cfg.EnumFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import sandstore.wire.NodeId;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * Formats replies for programs. Each reply is one line with one JSON object, which begins with
@@ -37,39 +35,37 @@ public final class JsonLines {
    * strings, except from those that are {@link Verbatim}.
    */
   public static final ObjectMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .addModule(
               new SimpleModule()
                   .addSerializer(String.class, new WithoutStyles())
                   .addSerializer(NodeId.class, ToStringSerializer.instance)
                   .addSerializer(Path.class, ToStringSerializer.instance))
-          .defaultPropertyInclusion(
+          .changeDefaultPropertyInclusion(_ ->
               JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
           .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
           .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
-          .disable(
-              MapperFeature.SORT_CREATOR_PROPERTIES_FIRST, MapperFeature.AUTO_DETECT_IS_GETTERS)
+          .disable(MapperFeature.SORT_CREATOR_PROPERTIES_FIRST)
+          .changeDefaultVisibility(rules -> rules.withIsGetterVisibility(Visibility.NONE))
           .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
   /** Changes no string. */
-  private static final ObjectMapper PLAIN = new ObjectMapper();
+  private static final ObjectMapper PLAIN = JsonMapper.builderWithJackson2Defaults().build();
 
   private JsonLines() {}
 
-  private static final class WithoutStyles extends JsonSerializer<String> {
+  private static final class WithoutStyles extends ValueSerializer<String> {
     @Override
-    public void serialize(String text, JsonGenerator json, SerializerProvider provider)
-        throws IOException {
+    public void serialize(String text, JsonGenerator json, SerializationContext provider) {
       json.writeString(Style.strip(text));
     }
   }
 
-  static final class Unchanged extends JsonSerializer<Object> {
+  static final class Unchanged extends ValueSerializer<Object> {
     @Override
-    public void serialize(Object value, JsonGenerator json, SerializerProvider provider)
-        throws IOException {
+    public void serialize(Object value, JsonGenerator json, SerializationContext provider) {
       PLAIN.writeValue(json, value);
     }
   }
@@ -80,11 +76,7 @@ public final class JsonLines {
     all.put("v", VERSION);
     all.put("kind", result.kind());
     result.fields().forEach(all::putIfAbsent);
-    try {
-      return PLAIN.writeValueAsString(all);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("a reply of kind " + result.kind() + " is not JSON", e);
-    }
+    return PLAIN.writeValueAsString(all);
   }
 
   /** A record as strings, numbers, booleans, and lists and maps of these. */

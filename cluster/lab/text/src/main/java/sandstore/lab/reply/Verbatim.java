@@ -2,9 +2,9 @@
 package sandstore.lab.reply;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * Marks a field of a result that is the user's data, such as the content of a file. JSON keeps it

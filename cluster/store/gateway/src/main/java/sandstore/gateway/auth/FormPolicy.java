@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.gateway.auth;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,13 +14,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.gateway.http.BulkInput;
 import sandstore.gateway.protocol.S3Error;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The signed conditions of an upload from a form. The signature covers only them, so each field of
  * the form must have a condition. See "POST Policy" in the S3 API Reference. Pure.
  */
 final class FormPolicy {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> FREE =
       Set.of("policy", "x-amz-signature", "signature", SignatureV2.KEY_FIELD);
   private static final long MAX_BYTES = 5L << 30;
@@ -43,9 +43,11 @@ final class FormPolicy {
     JsonNode policy;
     Instant expiration;
     try {
-      policy = JSON.readTree(Base64.getMimeDecoder().decode(fields.getOrDefault("policy", "")));
-      expiration = Instant.parse(policy.path("expiration").asText());
-    } catch (IOException | IllegalArgumentException | DateTimeParseException e) {
+      policy =
+          JsonMapper.shared()
+              .readTree(Base64.getMimeDecoder().decode(fields.getOrDefault("policy", "")));
+      expiration = Instant.parse(policy.path("expiration").asString(""));
+    } catch (JacksonException | IllegalArgumentException | DateTimeParseException e) {
       throw S3Error.INVALID_POLICY_DOCUMENT.because(
           "The policy must be JSON in Base64, with an expiration such as 2030-01-31T12:00:00Z.");
     }
@@ -61,14 +63,20 @@ final class FormPolicy {
   }
 
   private void check(JsonNode condition) {
+    // Read as an empty text, such a value would allow every key.
+    S3Error.INVALID_POLICY_DOCUMENT.unless(
+        condition.valueStream().noneMatch(value -> value.isNull() || value.isContainer()),
+        "A value in a condition is a text or a number.");
     if (condition.isObject() && condition.size() == 1) {
-      condition.properties().forEach(one -> require(one.getKey(), one.getValue().asText()::equals));
+      condition
+          .properties()
+          .forEach(one -> require(one.getKey(), one.getValue().asString("")::equals));
       return;
     }
     String operator =
-        condition.size() == 3 ? condition.path(0).asText().toLowerCase(Locale.ROOT) : "";
-    String first = condition.path(1).asText();
-    String second = condition.path(2).asText();
+        condition.size() == 3 ? condition.path(0).asString("").toLowerCase(Locale.ROOT) : "";
+    String first = condition.path(1).asString("");
+    String second = condition.path(2).asString("");
     if (operator.equals("content-length-range")
         && first.matches("[0-9]{1,18}")
         && second.matches("[0-9]{1,18}")) {

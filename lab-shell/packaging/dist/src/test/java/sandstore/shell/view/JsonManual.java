@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.primitives.Primitives;
@@ -33,6 +31,8 @@ import sandstore.ChangingFiles;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.ResultKind;
 import sandstore.wire.NodeId;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
 /**
  * Writes the page {@code json.md} from the records with {@link ResultKind}. Jackson gives the names
@@ -147,11 +147,16 @@ final class JsonManual {
   }
 
   private static List<BeanPropertyDefinition> properties(Class<?> type) {
+    var introspector = JsonLines.MAPPER.serializationConfig().classIntrospectorInstance();
+    JavaType described = JsonLines.MAPPER.constructType(type);
     List<BeanPropertyDefinition> all =
-        JsonLines.MAPPER
-            .getSerializationConfig()
-            .introspect(JsonLines.MAPPER.constructType(type))
-            .findProperties();
+        introspector
+            .introspectForSerialization(
+                described, introspector.introspectClassAnnotations(described))
+            .findProperties()
+            .stream()
+            .filter(BeanPropertyDefinition::couldSerialize)
+            .toList();
     assertThat(all)
         .as("the fields of %s are components, or have @JsonProperty", type)
         .allMatch(

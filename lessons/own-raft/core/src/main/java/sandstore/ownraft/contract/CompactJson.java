@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.contract;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes the same text as {@link JsonNode#toString}, which sets up a generator for each call. A
@@ -23,14 +23,14 @@ final class CompactJson {
   private void write(JsonNode value) {
     if (value.isInt() || value.isLong()) {
       text.append(value.longValue());
-    } else if (value.isTextual()) {
-      quote(value.textValue());
+    } else if (value.isString()) {
+      quote(value.stringValue());
     } else if (value.isObject()) {
       writeObject(value);
     } else if (value.isArray()) {
       writeArray(value);
     } else {
-      text.append(value.isNumber() ? value.toString() : value.asText());
+      text.append(value.isNumber() ? value.toString() : value.asString("null"));
     }
   }
 

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.contract;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
@@ -16,6 +11,10 @@ import sandstore.rules.LogPosition;
 import sandstore.rules.PeerRole;
 import sandstore.wire.part.LineProgram;
 import sandstore.wire.part.ProgramException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and validates the JSON of the contract. Each method throws a {@link ProgramException} that
@@ -24,8 +23,6 @@ import sandstore.wire.part.ProgramException;
  * @param node the node that has computed the answer, or gets the input
  */
 public record ContractReader(String node, List<String> nodes) {
-  private static final ObjectMapper JSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final int MAX_MESSAGES = 1_000;
 
   /** JavaScript has no larger exact integers. */
@@ -56,14 +53,14 @@ public record ContractReader(String node, List<String> nodes) {
     long term = number(saved, "saved", "term");
     JsonNode vote = saved.path("votedFor");
     require(
-        vote.isNull() || nodes.contains(vote.asText()),
+        vote.isNull() || nodes.contains(vote.asString("")),
         "saved.votedFor",
         vote,
         "null or the name of a node");
     var state =
         new ProgramState(
             term,
-            vote.isNull() ? "" : vote.asText(),
+            vote.asString(""),
             entries(saved.path("log"), "saved.log", oldLog, 0),
             memory(answer.path("memory")));
     require(
@@ -85,11 +82,11 @@ public record ContractReader(String node, List<String> nodes) {
   /** Reads what {@link ContractWriter#input} wrote. */
   public ProgramInput input(String json) {
     JsonNode input = parse(json);
-    return switch (input.path("type").asText()) {
+    return switch (input.path("type").asString("")) {
       case "timeout" -> ProgramInput.TIMEOUT;
       case "heartbeat" -> ProgramInput.HEARTBEAT;
       case "proposal" -> ProgramInput.proposal(number(input, "input", "id"));
-      default -> ProgramInput.of(message(input, input.path("from").asText(), List.of()));
+      default -> ProgramInput.of(message(input, input.path("from").asString(""), List.of()));
     };
   }
 
@@ -97,10 +94,10 @@ public record ContractReader(String node, List<String> nodes) {
   public static ObjectNode parse(String line) {
     String place = "";
     try {
-      if (JSON.readTree(line) instanceof ObjectNode object) {
+      if (JsonMapper.shared().readTree(line) instanceof ObjectNode object) {
         return object;
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       if (line.startsWith("{") && e.getLocation() != null) {
         place = " (the error is at column " + e.getLocation().getColumnNr() + ")";
       }
@@ -113,7 +110,7 @@ public record ContractReader(String node, List<String> nodes) {
   private ProgramState.Memory memory(JsonNode memory) {
     require(memory.isObject(), "memory", memory, "an object");
     PeerRole role =
-        switch (memory.path("role").asText()) {
+        switch (memory.path("role").asString("")) {
           case "follower" -> PeerRole.FOLLOWER;
           case "candidate" -> PeerRole.CANDIDATE;
           case "leader" -> PeerRole.LEADER;
@@ -133,8 +130,8 @@ public record ContractReader(String node, List<String> nodes) {
   private List<String> voters(JsonNode votes) {
     List<String> found = new ArrayList<>();
     for (JsonNode vote : votes) {
-      if (votes.isArray() && nodes.contains(vote.asText())) {
-        found.add(vote.asText());
+      if (votes.isArray() && nodes.contains(vote.asString(""))) {
+        found.add(vote.asString(""));
       }
     }
     return List.copyOf(found);
@@ -156,14 +153,14 @@ public record ContractReader(String node, List<String> nodes) {
   private ProgramMessage message(JsonNode message, String from, List<ProgramEntry> log) {
     require(message.isObject(), "a message", message, "an object");
     ProgramMessage.Type type =
-        ProgramMessage.Type.named(message.path("type").asText())
+        ProgramMessage.Type.named(message.path("type").asString(""))
             .orElseThrow(() ->
                 wrong(
                     "the type of a message",
                     message.path("type"),
                     "one of " + List.of(ProgramMessage.Type.values())));
     String name = type.toString();
-    String to = message.path("to").asText();
+    String to = message.path("to").asString("");
     if (!nodes.contains(to) || to.equals(from)) {
       throw wrong(name + ".to", message.path("to"), "the name of another node");
     }
@@ -189,7 +186,7 @@ public record ContractReader(String node, List<String> nodes) {
             ? entries(message.path("entries"), "AppendEntries.entries", log, position.index())
             : List.of(),
         append ? number(message, name, "leaderCommit") : 0,
-        type.isReply() && message.path(flag).asBoolean(),
+        type.isReply() && message.path(flag).asBoolean(false),
         isNumber(message.path("matchIndex")) ? message.path("matchIndex").asLong() : -1,
         CompactJson.of(((ObjectNode) message).put("from", from)));
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.paper;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Joiner;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.regex.Pattern;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramMessage;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the numbers that a program keeps under names of its own. The lab can only guess what they
@@ -40,7 +40,9 @@ final class OwnNumbers {
 
   private static void collect(String path, JsonNode value, Map<String, Long> numbers) {
     // A name becomes part of a sentence, so it must be plain.
-    if (value.isIntegralNumber() && PLAIN_NAME.matcher(path).matches()) {
+    if (value.isIntegralNumber()
+        && value.canConvertToLong()
+        && PLAIN_NAME.matcher(path).matches()) {
       numbers.put(path, value.asLong());
     }
     value

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.puzzle;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -12,6 +10,8 @@ import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.rules.LogPosition;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One step of the puzzles' Raft. To spare the player moves, a leader sends only at a heartbeat or a
@@ -111,7 +111,7 @@ final class PuzzleRaft {
     boolean free =
         missing.contains(MissingRule.NO_VOTE_LIMIT)
             || !ballot.hasNonNull("votedFor")
-            || ballot.path("votedFor").asText().equals(candidate.from());
+            || ballot.path("votedFor").asString("").equals(candidate.from());
     boolean upToDate =
         missing.contains(MissingRule.NO_ELECTION_RESTRICTION)
             || !candidate.position().isOlderThan(request.state().end());
@@ -132,7 +132,7 @@ final class PuzzleRaft {
   }
 
   private void count(ProgramMessage reply) {
-    String role = memory.path("role").asText();
+    String role = memory.path("role").asString("");
     int neededPeers = request.nodes().size() / 2;
     if (reply.type() == ProgramMessage.Type.VOTE_REPLY && role.equals("candidate")) {
       if (memory.withObjectProperty("votes").put(reply.from(), true).size() >= neededPeers) {

@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.search.Simulation;
+import tools.jackson.databind.JsonNode;
 
 /** What a step changed in the program's own variables, and what the program printed. Pure. */
 public final class StepDetails {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private StepDetails() {}
 
@@ -56,17 +54,13 @@ public final class StepDetails {
     for (ProgramEntry entry : state.log()) {
       all.put("entry " + ++index, "(term " + entry.term() + ", id " + entry.id() + ")");
     }
-    try {
-      JSON.readTree(state.memory().json())
-          .properties()
-          .forEach(field ->
-              flatten(
-                  (all.containsKey(field.getKey()) ? "memory." : "") + field.getKey(),
-                  field.getValue(),
-                  all));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the contract's reader has accepted this memory", e);
-    }
+    ContractReader.parse(state.memory().json())
+        .properties()
+        .forEach(field ->
+            flatten(
+                (all.containsKey(field.getKey()) ? "memory." : "") + field.getKey(),
+                field.getValue(),
+                all));
     return all;
   }
 
@@ -77,7 +71,10 @@ public final class StepDetails {
           .forEach(field -> flatten(name + "." + field.getKey(), field.getValue(), all));
     } else {
       all.put(
-          name, value.isTextual() && !value.asText().isEmpty() ? value.asText() : value.toString());
+          name,
+          value.isString() && !value.asString("").isEmpty()
+              ? value.asString("")
+              : value.toString());
     }
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
@@ -11,6 +10,7 @@ import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.wire.part.ProgramException;
+import tools.jackson.databind.JsonNode;
 
 /** Detects a program whose answer depends on more than its input. */
 final class HiddenState {
@@ -104,6 +104,6 @@ final class HiddenState {
           .properties()
           .forEach(field -> parts.add(List.of(field.getKey(), unordered(field.getValue()))));
     }
-    return value.isContainerNode() ? parts : value;
+    return value.isContainer() ? parts : value;
   }
 }

@@ -1,17 +1,18 @@
 package sandstore.lab.chaos.nemesis;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A list of faults with their times.
@@ -31,9 +32,7 @@ public record Schedule(
     List<String> nemeses,
     List<ScheduleStep> steps) {
   private static final ObjectMapper JSON =
-      new ObjectMapper()
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
   private static final int MAX_STEPS = 10_000;
   private static final int MAX_LINES = 100;
   private static final double MAX_SECONDS = 86_400;
@@ -68,10 +67,10 @@ public record Schedule(
     JsonNode root;
     try {
       root = JSON.readTree(text);
-    } catch (JsonProcessingException e) {
-      throw invalid(place(e.getLocation()) + e.getOriginalMessage());
+    } catch (JacksonException e) {
+      throw invalid(place(e.getLocation()) + withoutLibraryTerms(e.getOriginalMessage()));
     }
-    if (root == null || !root.isObject() || root.path("version").asInt() != 1) {
+    if (root == null || !root.isObject() || root.path("version").asInt(0) != 1) {
       throw invalid("it is not a schedule of version 1");
     }
     if (root.path("steps").size() > MAX_STEPS) {
@@ -83,25 +82,40 @@ public record Schedule(
           new ScheduleStep(
               seconds(one, "at"),
               seconds(one, "lasts"),
-              Nemesis.CATALOG.named(one.path("nemesis").asText()).name(),
-              one.path("what").asText(),
+              Nemesis.CATALOG.named(one.path("nemesis").asString("")).name(),
+              one.path("what").asString(""),
               lines(one, "begin"),
               lines(one, "end")));
     }
     return new Schedule(
-        root.path("seed").asLong(),
-        root.path("topology").asText(),
-        root.path("nodes").asInt(),
+        wholeNumber(root, "seed"),
+        root.path("topology").asString(""),
+        Ints.saturatedCast(wholeNumber(root, "nodes")),
         seconds(root, "seconds"),
         words(root, "nemeses"),
         steps);
   }
 
   /** The position of a syntax error. */
-  private static String place(@Nullable JsonLocation location) {
+  private static String place(@Nullable TokenStreamLocation location) {
     return location == null
         ? "it is not JSON: "
         : "line " + location.getLineNr() + ", column " + location.getColumnNr() + " is not JSON: ";
+  }
+
+  /** What follows the first clause names the classes and options of the parser. */
+  private static String withoutLibraryTerms(String message) {
+    return message.replaceFirst("(?s)( \\((?!')|: ).*", "").replaceFirst("\\((?='.*')", "");
+  }
+
+  /** Zero if it is missing. */
+  private static long wholeNumber(JsonNode parent, String name) {
+    JsonNode number = parent.path(name);
+    if (!number.isMissingNode()
+        && !(number.canConvertToExactIntegral() && number.canConvertToLong())) {
+      throw invalid("\"" + name + "\" must be a whole number");
+    }
+    return number.asLong(0);
   }
 
   private static double seconds(JsonNode parent, String name) {
@@ -118,7 +132,7 @@ public record Schedule(
       throw invalid("\"" + name + "\" must be a list of at most " + MAX_LINES + " lines");
     }
     List<String> words = new ArrayList<>();
-    array.forEach(line -> words.add(line.asText()));
+    array.forEach(line -> words.add(line.asString("")));
     return words;
   }
 

@@ -2,7 +2,6 @@ package sandstore.lab.chaos.soak;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.output.OutputFile;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The result of one trial. The component names are the fields of its JSON file.
@@ -51,7 +53,7 @@ public record TrialResult(
     List<Bucket> buckets) {
   public static final int BUCKET_MILLIS = 250;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   /**
    * A fault.
@@ -164,6 +166,10 @@ public record TrialResult(
   }
 
   static TrialResult read(Path file) throws IOException {
-    return JSON.readValue(Files.readAllBytes(file), TrialResult.class);
+    try {
+      return JSON.readValue(Files.readAllBytes(file), TrialResult.class);
+    } catch (JacksonException e) {
+      throw new IOException(file + " is damaged: " + e.getOriginalMessage(), e);
+    }
   }
 }

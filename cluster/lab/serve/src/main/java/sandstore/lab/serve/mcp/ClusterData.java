@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.mcp;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Collects the replies of one command. Results have the fields of {@code --json}, but an event has

@@ -3,14 +3,14 @@ package sandstore.lab.serve.mcp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCMessage;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
 import io.modelcontextprotocol.modern.McpSchema.ErrorCodes;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** A JSON-RPC batch. Only one revision of MCP has batches, and that revision requires them. */
 final class McpBatch {
@@ -35,7 +35,7 @@ final class McpBatch {
     JsonNode items;
     try {
       items = McpJson.JACKSON.readTree(json);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new McpDispatcher.BadMessageException(
           null, ErrorCodes.PARSE_ERROR, "the message is not JSON in UTF-8");
     }

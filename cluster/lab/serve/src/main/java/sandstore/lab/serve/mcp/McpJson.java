@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.mcp;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.modelcontextprotocol.json.McpJsonMapper;
-import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
+import io.modelcontextprotocol.json.jackson3.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
-import java.io.UncheckedIOException;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes the JSON of this package. */
 final class McpJson {
@@ -21,13 +19,15 @@ final class McpJson {
   private static final int MAX_DEPTH = 64;
 
   static final String MEDIA_TYPE = "application/json";
-  static final ObjectMapper JACKSON =
-      new ObjectMapper(
+  static final JsonMapper JACKSON =
+      JsonMapper.builder(
               JsonFactory.builder()
                   .streamReadConstraints(
                       StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
                   .build())
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+          .configureForJackson2()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
   static final McpJsonMapper MAPPER = new JacksonMcpJsonMapper(JACKSON);
 
   /** {@link ToolParameter} checks arguments, so that all refusals have one form. */
@@ -42,13 +42,9 @@ final class McpJson {
 
   /** One line of JSON in which no string can hide text, reorder it, or look like markup. */
   static String write(Object value) {
-    try {
-      return ESCAPED
-          .matcher(JACKSON.writeValueAsString(value))
-          .replaceAll(found -> Matcher.quoteReplacement(escape(found.group())));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return ESCAPED
+        .matcher(JACKSON.writeValueAsString(value))
+        .replaceAll(found -> Matcher.quoteReplacement(escape(found.group())));
   }
 
   private static String escape(String text) {

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.mcp;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.common.io.ByteStreams;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
 import io.modelcontextprotocol.modern.McpSchema.ErrorCodes;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Refuses a message that is too large. It reads on for the id and the tool, which can come last,
@@ -39,7 +39,7 @@ final class OversizedMessage {
             new SequenceInputStream(new ByteArrayInputStream(start), kept))) {
       parser.nextToken();
       message.readObject(parser, true);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       LoggerFactory.getLogger(OversizedMessage.class)
           .debug("the rest of the message is unreadable", e);
     }
@@ -51,15 +51,15 @@ final class OversizedMessage {
         message.id, ErrorCodes.INVALID_REQUEST, call + "a message has at most 128 KiB");
   }
 
-  private void readObject(JsonParser parser, boolean top) throws IOException {
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+  private void readObject(JsonParser parser, boolean top) {
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       JsonToken token = parser.nextToken();
       if (top && name.equals("id") && token.isScalarValue()) {
         id = token.isNumeric() ? (Object) parser.getLongValue() : parser.getValueAsString();
       } else if (top && name.equals("params") && token == JsonToken.START_OBJECT) {
         readObject(parser, false);
       } else if (!top && name.equals("name") && token == JsonToken.VALUE_STRING) {
-        tool = parser.getText();
+        tool = parser.getString();
       } else {
         parser.skipChildren();
       }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.mcp;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The answer of a tool or a resource. Pure.
@@ -97,8 +97,8 @@ record ToolAnswer(boolean isError, Map<String, Object> fields) {
       }
       return list;
     }
-    return value.isTextual()
-        ? new TextNode(shorten(value.asText(), items * CHARACTERS_PER_ITEM))
+    return value.isString()
+        ? new StringNode(shorten(value.asString(""), items * CHARACTERS_PER_ITEM))
         : value;
   }
 

@@ -1,8 +1,5 @@
 package sandstore.lab.serve.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -11,6 +8,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import sandstore.lab.CommandSource.Access;
 import sandstore.lab.Lab;
 import sandstore.lab.Permissions;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Describes the API in OpenAPI 3. The paths are a resource file; each command that may run over the
@@ -20,7 +20,7 @@ final class OpenApiDocument {
   private OpenApiDocument() {}
 
   static byte[] of(Lab lab) throws IOException {
-    ObjectMapper json = new ObjectMapper();
+    JsonMapper json = JsonMapper.shared();
     JsonNode document =
         json.readTree(
             Resources.toByteArray(Resources.getResource(OpenApiDocument.class, "openapi.json")));

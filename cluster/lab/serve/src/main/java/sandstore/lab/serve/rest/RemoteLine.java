@@ -1,7 +1,5 @@
 package sandstore.lab.serve.rest;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Preconditions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +21,8 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.LineLimits;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextLines;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the line of one request. The body is the line as text, or {@code {"line": ".."}}. */
 public final class RemoteLine {
@@ -111,11 +111,14 @@ public final class RemoteLine {
         text.append(one).append('\n');
       }
       String line = text.toString().strip();
-      line = line.startsWith("{") ? new ObjectMapper().readTree(line).path("line").asText() : line;
+      line =
+          line.startsWith("{")
+              ? JsonMapper.shared().readTree(line).path("line").asString("")
+              : line;
       Preconditions.checkArgument(
           !line.isBlank(), "send a line such as status, or {\"line\": \"status\"}");
       return line;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("the body is not JSON", e);
     } catch (BadTextException e) {
       throw new IllegalArgumentException(e.getMessage(), e);

@@ -4,8 +4,6 @@ package sandstore.lab.serve.mcp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -21,6 +19,8 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.Word;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Lines, answers and limits of tools, without a lab. */
 final class ToolsTest {
