@@ -747,12 +747,13 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- .ci/lint reports the warnings. -->
+          <!-- The Eclipse compiler needs half the time of javac. .ci/lint runs javac, and reports the warnings. -->
+          <compilerId>eclipse</compilerId>
           <showWarnings>false</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
-            <!-- Strings are joined by StringBuilder: what the JVM would spin at run time costs each start. -->
-            <arg>-XDstringConcat=inline</arg>
+            <arg>-properties</arg>
+            <arg>${maven.multiModuleProjectDirectory}/.mvn/compiler.properties</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -771,8 +772,13 @@
             </configuration>
           </execution>
         </executions>
-        <!-- Only proto/ uses this compiler. Declared there, it would make Maven load the plugin twice. -->
         <dependencies>
+          <!-- Here it is loaded once, and not again for each module. -->
+          <dependency>
+            <groupId>com.google.auto.service</groupId>
+            <artifactId>auto-service</artifactId>
+            <version>${auto-service.version}</version>
+          </dependency>
           <dependency>
             <groupId>org.codehaus.plexus</groupId>
             <artifactId>plexus-compiler-eclipse</artifactId>

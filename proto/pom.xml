@@ -79,15 +79,9 @@
       </plugin>
 
       <plugin>
-        <!-- The Eclipse compiler is several times as fast as javac on this generated code. All
-             other modules use javac. Generated code is not ours to check. -->
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <compilerId>eclipse</compilerId>
-          <showWarnings>false</showWarnings>
           <proc>none</proc>
-          <compilerArgs combine.self="override"/>
-          <annotationProcessorPaths combine.self="override"/>
         </configuration>
       </plugin>
     </plugins>

@@ -51,7 +51,7 @@ final class ClockChoice extends ArchCondition<JavaClass> {
   public void check(JavaClass type, ConditionEvents events) {
     for (JavaCodeUnitAccess<?> use : type.getCodeUnitAccessesFromSelf()) {
       String target = use.getTarget().getFullName();
-      JavaCodeUnit user = use.getOrigin();
+      JavaCodeUnit user = declaring(use.getOrigin());
       boolean real =
           REAL_TIME.matcher(target).matches()
               || (TIMED_WAIT.matcher(target).matches() && !asksTheClock(user));
@@ -61,8 +61,16 @@ final class ClockChoice extends ArchCondition<JavaClass> {
     }
   }
 
+  /** ArchUnit takes a lambda of the Eclipse compiler for a method to which its creator refers. */
+  private static JavaCodeUnit declaring(JavaCodeUnit code) {
+    return code.getName().startsWith("lambda$")
+        ? declaring(code.getAccessesToSelf().iterator().next().getOrigin())
+        : code;
+  }
+
   private static boolean asksTheClock(JavaCodeUnit method) {
-    return method.getMethodCallsFromSelf().stream()
+    return method.getOwner().getMethodCallsFromSelf().stream()
+        .filter(call -> declaring(call.getOrigin()).equals(method))
         .anyMatch(call -> ASKS_THE_CLOCK.matcher(call.getTarget().getFullName()).matches());
   }
 

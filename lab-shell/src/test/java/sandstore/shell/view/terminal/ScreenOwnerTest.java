@@ -48,6 +48,7 @@ final class ScreenOwnerTest {
         .contains(CommandBar.class)
         .allSatisfy(type -> {
           assertThat(type.getDeclaredFields())
+              .filteredOn(field -> !field.isSynthetic())
               .noneMatch(field -> Modifier.isVolatile(field.getModifiers()))
               .noneMatch(field ->
                   field.getType().getName().matches("java.util.concurrent.(atomic|locks).*"));

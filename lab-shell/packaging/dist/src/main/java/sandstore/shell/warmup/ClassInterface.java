@@ -1,64 +1,100 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.warmup;
 
-import com.google.protobuf.ByteString;
+import java.lang.classfile.Attribute;
+import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassBuilder;
-import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.CodeModel;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.MethodTransform;
-import java.lang.classfile.attribute.InnerClassesAttribute;
-import java.lang.classfile.attribute.NestMembersAttribute;
+import java.lang.classfile.attribute.AnnotationDefaultAttribute;
+import java.lang.classfile.attribute.ConstantValueAttribute;
+import java.lang.classfile.attribute.ExceptionsAttribute;
+import java.lang.classfile.attribute.InnerClassInfo;
+import java.lang.classfile.attribute.PermittedSubclassesAttribute;
+import java.lang.classfile.attribute.RecordAttribute;
+import java.lang.classfile.attribute.RuntimeInvisibleAnnotationsAttribute;
+import java.lang.classfile.attribute.RuntimeVisibleAnnotationsAttribute;
+import java.lang.classfile.attribute.SignatureAttribute;
 import java.lang.constant.ConstantDescs;
-import java.lang.reflect.AccessFlag;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * All of a class on which the compiled code of other files can depend: its declaration, its
- * annotations, and its members that are not private, with the values of their constants. Pure.
+ * All that the compilation of another file can take from a class: its members that are not private,
+ * with their types, constants and annotations. It is equal for the classes of javac and of the
+ * Eclipse compiler.
  *
- * @param bytes a class file that has only these parts
+ * @param declarations one text for the class, and one for each member
  */
-record ClassInterface(ByteString bytes) {
-  private static final ClassFile FILES = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
+record ClassInterface(Set<String> declarations) {
+  private static final int HIDDEN = ClassFile.ACC_PRIVATE | ClassFile.ACC_SYNTHETIC;
 
-  /** Empty for a class that no other file can name. */
+  /** Empty for a local, anonymous or private class, which no other file can name. */
   static Optional<ClassInterface> of(byte[] classFile) {
-    ClassModel type = FILES.parse(classFile);
-    return type.findAttribute(Attributes.enclosingMethod()).isPresent() || isPrivate(type)
-        ? Optional.empty()
-        : Optional.of(
-            new ClassInterface(
-                ByteString.copyFrom(FILES.transformClass(type, ClassInterface::keepIfVisible))));
+    ClassModel type = ClassFile.of().parse(classFile);
+    int flags = declaredFlags(type);
+    if (type.findAttribute(Attributes.enclosingMethod()).isPresent() || (flags & HIDDEN) != 0) {
+      return Optional.empty();
+    }
+    Set<String> all = new HashSet<>();
+    all.add(describe(flags, type.superclass() + " " + type.interfaces(), type));
+    for (FieldModel field : type.fields()) {
+      if ((field.flags().flagsMask() & HIDDEN) == 0) {
+        all.add(
+            describe(
+                field.flags().flagsMask(), field.fieldName() + " " + field.fieldType(), field));
+      }
+    }
+    for (MethodModel method : type.methods()) {
+      if ((method.flags().flagsMask() & HIDDEN) == 0
+          && !method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
+        all.add(
+            describe(
+                method.flags().flagsMask(),
+                method.methodName() + " " + method.methodType(),
+                method));
+      }
+    }
+    return Optional.of(new ClassInterface(Set.copyOf(all)));
   }
 
-  private static boolean isPrivate(ClassModel type) {
+  /** A nested class has its modifiers in an attribute. */
+  private static int declaredFlags(ClassModel type) {
     return type.findAttribute(Attributes.innerClasses()).stream()
         .flatMap(nested -> nested.classes().stream())
-        .anyMatch(
-            each -> each.innerClass().equals(type.thisClass()) && each.has(AccessFlag.PRIVATE));
+        .filter(each -> each.innerClass().equals(type.thisClass()))
+        .mapToInt(InnerClassInfo::flagsMask)
+        .findFirst()
+        .orElse(type.flags().flagsMask());
   }
 
-  private static void keepIfVisible(ClassBuilder out, ClassElement element) {
-    switch (element) {
-      case MethodModel method -> {
-        if (!method.flags().has(AccessFlag.PRIVATE)
-            && !method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
-          out.transformMethod(method, MethodTransform.dropping(CodeModel.class::isInstance));
-        }
-      }
-      case FieldModel field -> {
-        if (!field.flags().has(AccessFlag.PRIVATE) && !field.flags().has(AccessFlag.SYNTHETIC)) {
-          out.with(field);
-        }
-      }
-      // These also list the classes that only the code uses.
-      case InnerClassesAttribute _, NestMembersAttribute _ -> {}
-      default -> out.with(element);
-    }
+  private static String describe(int flags, String name, AttributedElement element) {
+    List<String> details =
+        element.attributes().stream()
+            .flatMap(ClassInterface::details)
+            .map(String::valueOf)
+            .sorted()
+            .toList();
+    return flags + " " + name + " " + details;
+  }
+
+  private static Stream<?> details(Attribute<?> attribute) {
+    return switch (attribute) {
+      case SignatureAttribute generics -> Stream.of(generics.signature());
+      case ExceptionsAttribute thrown -> thrown.exceptions().stream();
+      case ConstantValueAttribute constant -> Stream.of(constant.constant().constantValue());
+      case PermittedSubclassesAttribute sealed -> sealed.permittedSubclasses().stream();
+      case RecordAttribute record ->
+          Stream.of(record.components().stream().map(part -> part.name().stringValue()).toList());
+      case AnnotationDefaultAttribute value -> Stream.of(value.defaultValue());
+      case RuntimeVisibleAnnotationsAttribute visible -> visible.annotations().stream();
+      case RuntimeInvisibleAnnotationsAttribute invisible -> invisible.annotations().stream();
+      default -> Stream.empty();
+    };
   }
 }

@@ -24,7 +24,9 @@ import java.util.zip.ZipFile;
 public final class IncrementalBuild {
   private static final String SOURCE_ROOT = "/src/main/java/";
 
-  /** The options of the root {@code pom.xml}. Annotation processors read only interfaces. */
+  /**
+   * What the root {@code pom.xml} asks of its compiler. Annotation processors read only interfaces.
+   */
   private static final List<String> OPTIONS =
       List.of("-g", "-parameters", "-XDstringConcat=inline", "-encoding", "UTF-8", "-proc:none");
 
