@@ -109,6 +109,8 @@
     <repository.folder>${maven.multiModuleProjectDirectory}/lab-shell/target/repository</repository.folder>
     <!-- A placeholder. The release workflow sets the address of the Git repository in which it runs. -->
     <source.url>https://example.org/sandstore-lab</source.url>
+    <!-- With a commit here, only the files that have changed since are formatted and checked. -->
+    <format.since>NONE</format.since>
     <!-- Only proto/ has something to generate. -->
     <protobuf.skip>true</protobuf.skip>
     <!-- Without these, Java warns about libraries that use native code or Unsafe. -->
@@ -123,6 +125,7 @@
     <!-- As in the launcher, classes are not verified and buffers are not traced. Embedded nodes share
          the socket threads, and with only one, a large transfer would delay all heartbeats. -->
     <test.libraries>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled -Dcom.google.protobuf.use_unsafe_pre22_gencode -Dsandstore.socketThreads=4</test.libraries>
+    <test.compilation.skip>false</test.compilation.skip>
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- The folder in target that gets the reports. -->
     <test.reports>surefire-reports</test.reports>
@@ -135,6 +138,8 @@
     <test.excluded.groups>slow,prove,faces,lint</test.excluded.groups>
     <!-- Where the nodes of tests run: embedded in the JVM of the test, or as processes. -->
     <test.nodes>embedded</test.nodes>
+    <!-- Whether tests choose the long values of TestSize. -->
+    <test.long>false</test.long>
     <!-- The folder with logback-test.xml. -->
     <test.log.settings>${maven.multiModuleProjectDirectory}/.mvn/test-logging</test.log.settings>
     <!-- A test that hangs must end. -->
@@ -769,6 +774,7 @@
             <id>default-testCompile</id>
             <configuration>
               <proc>none</proc>
+              <skip>${test.compilation.skip}</skip>
             </configuration>
           </execution>
         </executions>
@@ -817,6 +823,7 @@
           </additionalClasspathElements>
           <systemPropertyVariables>
             <test.nodes>${test.nodes}</test.nodes>
+            <test.long>${test.long}</test.long>
             <!-- What a red test leaves behind says why it was red. -->
             <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
@@ -832,6 +839,7 @@
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>
+          <ratchetFrom>${format.since}</ratchetFrom>
           <java>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
@@ -965,7 +973,7 @@
       <id>built</id>
       <properties>
         <maven.main.skip>true</maven.main.skip>
-        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <test.compilation.skip>true</test.compilation.skip>
         <maven.resources.skip>true</maven.resources.skip>
         <mdep.skip>true</mdep.skip>
         <enforcer.skip>true</enforcer.skip>
@@ -976,7 +984,8 @@
     <profile>
       <id>prove</id>
       <properties>
-        <test.groups>prove</test.groups>
+        <test.groups>prove | long-form</test.groups>
+        <test.long>true</test.long>
         <test.compilers>${test.long-run.compilers}</test.compilers>
         <test.nodes>processes</test.nodes>
         <test.excluded.groups/>

@@ -39,6 +39,13 @@
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- the extensions of all tests -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -15,10 +15,22 @@
   <name>Sandstore leaderless replication</name>
   <description>The ring, version vectors, quorums and anti-entropy, without threads, clocks or files</description>
 
+  <properties>
+    <!-- These tests repeat a little code very often, and only C2 has instructions for SHA-256. -->
+    <test.compilers>-XX:+TieredCompilation</test.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-wire</artifactId>
+    </dependency>
+    <!-- the extensions of all tests -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -14,4 +14,14 @@
   <artifactId>sandstore-rules</artifactId>
   <name>Sandstore rules of Raft</name>
   <description>The rules of Raft as pure functions, which explain the decisions of the nodes</description>
+
+  <dependencies>
+    <!-- the extensions of all tests -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>

@@ -17,6 +17,8 @@
 
   <properties>
     <licence-texts.phase>none</licence-texts.phase>
+    <!-- No other module is left to use the second processor. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -37,15 +37,15 @@ public final class Main {
     LogConfigurator.startSilent();
     StandardOutput out = StandardOutput.ofProcess();
     PrintStream err = Streams.err();
-    int status = out.status(run(args, out, err), err);
+    int status = out.status(run(args, out, err, Path.of("").toAbsolutePath()), err);
     err.flush();
     // Threads of libraries may still run, so main must not just return.
     System.exit(status);
   }
 
-  private static int run(String[] args, StandardOutput out, PrintStream err) {
+  static int run(String[] args, StandardOutput out, PrintStream err, Path workingFolder) {
     Arguments arguments = new Arguments();
-    ProgramCall call = new ProgramCall(arguments, out, err, Path.of("").toAbsolutePath());
+    ProgramCall call = new ProgramCall(arguments, out, err, workingFolder);
     try {
       DecodedText.require(args);
       Optional<MachineMode> machine = MachineMode.parse(args);

@@ -93,11 +93,11 @@ final class HandedFolder {
     }
   }
 
-  /** Runs {@code lab} as a process, with the home of this folder. */
+  /** Runs the program {@code lab}, with the home of this folder. */
   LabProcess.Answer launch(String... arguments) throws IOException, InterruptedException {
     Stream<String> all =
         Stream.concat(Stream.of("--home", home().toString()), Stream.of(arguments));
-    LabProcess.Answer answer = new LabProcess(path).run(all.toArray(String[]::new));
+    LabProcess.Answer answer = new EmbeddedProgram(path).run(all.toArray(String[]::new));
     shown.add(answer.out() + answer.err());
     return answer;
   }

@@ -14,7 +14,12 @@ import sandstore.TestNodes;
 /** {@code lab} as a process of its own. */
 final class LabProcess {
   /** How it ended, and all that it said. */
-  record Answer(int status, String out, String err) {}
+  record Answer(int status, String out, String err) {
+    /** A busy machine can make any put slow, and tests judge no time. */
+    static Answer of(int status, String out, String err) {
+      return new Answer(status, out, err.replaceAll("(?m)^slow write: .*\n", ""));
+    }
+  }
 
   private final Path folder;
 
@@ -116,9 +121,7 @@ final class LabProcess {
       if (!process.waitFor(120, TimeUnit.SECONDS)) {
         throw new AssertionError("still running: " + name);
       }
-      // A busy machine can make any put slow, and tests judge no time.
-      String err = err().replaceAll("(?m)^slow write: .*\n", "");
-      return new Answer(process.exitValue(), out(), err);
+      return Answer.of(process.exitValue(), out(), err());
     }
 
     @Override

@@ -16,15 +16,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.LongForm;
 import sandstore.lab.syntax.CommandLineParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Each mistake of a user gets one line and at most a hint, and changes nothing. The lab is a
- * process of its own here; what it says is a golden text.
+ * Each mistake of a user gets one line and at most a hint, and changes nothing. What the lab says
+ * is a golden text.
  */
 @Tag("slow")
+@LongForm
 class MistakesTest {
   /** Each is stored and listed as it was typed, in quotes. */
   private static final List<String> ODD_NAMES =
@@ -44,13 +46,13 @@ class MistakesTest {
   @TempDir private Path scratch;
   private Path folder;
   private Path home;
-  private LabProcess lab;
+  private EmbeddedProgram lab;
 
   @BeforeEach
   void makeFolders() throws IOException {
     folder = Files.createDirectories(scratch.toRealPath().resolve("work"));
     home = folder.resolveSibling("home");
-    lab = new LabProcess(folder);
+    lab = new EmbeddedProgram(folder);
   }
 
   /** The names that {@code ls --json} lists. */
@@ -337,9 +339,12 @@ class MistakesTest {
             + "; lab starts one; to join one elsewhere: lab attach --home DIR\n",
         "attach");
     refused("one script at a time, not b.lab as well\n", "a.lab", "b.lab");
-    refused(
-        "there is no terminal, and no command on standard input; try: lab -c 'help'\n",
-        new String[0]);
+    assertThat(new LabProcess(folder).run("--home", home.toString()))
+        .isEqualTo(
+            new LabProcess.Answer(
+                2,
+                "",
+                "lab: there is no terminal, and no command on standard input; try: lab -c 'help'\n"));
   }
 
   private void refused(String why, String... arguments) throws Exception {
@@ -354,7 +359,8 @@ class MistakesTest {
   @Test
   void aHomeOfAnotherLab() throws Exception {
     try (sandstore.lab.process.LabHome held = sandstore.lab.process.LabHome.open(home)) {
-      LabProcess.Answer answer = commands("up basic");
+      LabProcess.Answer answer =
+          new LabProcess(folder).run("--home", home.toString(), "-c", "up basic");
 
       assertThat(answer.err())
           .isEqualTo(

@@ -10,9 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.LongForm;
 
 /** The recordings, the histories and the exit statuses of the released versions still hold. */
 @Tag("slow")
+@LongForm
 class ReleasedFilesTest {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
 
@@ -20,7 +22,7 @@ class ReleasedFilesTest {
 
   private LabProcess.Answer run(String... arguments) throws Exception {
     Stream<String> home = Stream.of("--home", folder.resolve("home").toString());
-    return new LabProcess(folder)
+    return new EmbeddedProgram(folder)
         .run(Stream.concat(home, Stream.of(arguments)).toArray(String[]::new));
   }
 

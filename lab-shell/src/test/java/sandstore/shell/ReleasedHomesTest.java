@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.LongForm;
 import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
@@ -145,7 +146,7 @@ class ReleasedHomesTest {
 
   /** The same for Raft, with all that programs may rely on, on the one cluster. */
   @Test
-  @OnProcesses
+  @LongForm
   void aHomeOfRaftIsWholeAndAnswersAsBefore() throws Exception {
     unpack("raft");
     List<String> script = new ArrayList<>(List.of("up raft"));
@@ -159,7 +160,7 @@ class ReleasedHomesTest {
 
     Path file = Files.write(folder.resolve("script.lab"), script);
     LabProcess.Answer answer =
-        new LabProcess(folder)
+        new EmbeddedProgram(folder)
             .run("--home", folder.resolve("home").toString(), "--json", file.toString());
 
     assertThat(answer.out().lines().filter(line -> line.contains("\"kind\":\"failure\"")))
@@ -277,17 +278,18 @@ class ReleasedHomesTest {
   }
 
   @Test
+  @Tag("prove")
   @OnProcesses
-  void aLessonOfFormat5HasNoMistakesAndPassesItsTest() throws Exception {
+  void aLessonOfFormat5PassesItsTest() throws Exception {
     Files.copy(resource("d3c3d761/own.lesson.md.txt"), folder.resolve("own.lesson.md"));
-    assertThat(outputOf(List.of("lesson lint own.lesson.md", "lesson test own.lesson.md")))
-        .contains("no mistakes", "own-sleeper");
+    assertThat(outputOf(List.of("lesson test own.lesson.md"))).contains("own-sleeper");
   }
 
   @Test
   @OnProcesses
   void aScriptPlaysALessonOfFormat5AndSubmitsIt() throws Exception {
     Files.copy(resource("d3c3d761/own.lesson.md.txt"), folder.resolve("own.lesson.md"));
+    assertThat(outputOf(List.of("lesson lint own.lesson.md"))).contains("no mistakes");
     List<String> script = new ArrayList<>(lines("d3c3d761/play.lab"));
     script.add("lesson grade student.zip --lessons .");
     assertThat(outputOf(script)).containsPattern(" 1 +2 of 2 +1 of 2 +1");

@@ -36,7 +36,8 @@ import sandstore.wire.settings.ElectionMode;
  *
  * <p>The first test that needs the archive makes it in {@code
  * cluster/store/node/target/test-nodes}. All modules share it. An archive needs jars, so folders of
- * classes become jars first.
+ * classes become jars first. {@code -Dtest.release=FOLDER} names an unpacked zip that has been
+ * started; the nodes then use its jar and its archive.
  */
 public final class TestNodes {
   /** What a node does in a test; node1 leads, follows, and ends in order. */
@@ -45,7 +46,7 @@ public final class TestNodes {
           + " put --text b /a; kill node3; start node3; rm /a; kill node2; kill node3";
 
   /** The archive requires an application class path, and the launcher's is this missing file. */
-  private static final String CLASS_PATH = "nothing-else.jar";
+  private static final String CLASS_PATH = "/dev/no-such.jar";
 
   private static final String ARCHIVE = "classes.aot";
 
@@ -111,12 +112,19 @@ public final class TestNodes {
   private static synchronized Archive archive() {
     if (archive == null) {
       try {
-        archive = findOrMake();
+        String release = System.getProperty("test.release");
+        archive = release == null ? findOrMake() : ofRelease(Path.of(release).toRealPath());
       } catch (IOException | InterruptedException | URISyntaxException e) {
         throw new IllegalStateException("the archive for the nodes of tests cannot be made", e);
       }
     }
     return archive;
+  }
+
+  private static Archive ofRelease(Path lab) throws IOException {
+    try (var archives = Files.newDirectoryStream(lab.resolve("archives"), "nodes-*.aot")) {
+      return new Archive(lab.resolve("lab.jar").toString(), archives.iterator().next());
+    }
   }
 
   private static Archive findOrMake() throws IOException, InterruptedException, URISyntaxException {

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.LongForm;
 import sandstore.OnProcesses;
+import sandstore.TestSize;
 import sandstore.lab.chaos.soak.SoakFolder;
 import sandstore.lab.chaos.soak.SoakTrial;
 import sandstore.lab.chaos.soak.TrialPlan;
@@ -32,13 +34,16 @@ import sandstore.wire.settings.TopologyKind;
 @Tag("slow")
 final class ChaosTest {
   private static final double SECONDS = 15;
-  private static final double RATE = 60;
+  private static final double RATE = TestSize.of(25, 60);
 
   /** Bounds in tests are waits with three times the figure. */
   private static final double SLACK = 3;
 
   /** Faults that begin and heal quickly. The long form of the test uses all faults. */
-  private static final List<String> QUICK = List.of("kills", "pauses", "partitions", "losses");
+  private static final List<String> QUICK =
+      TestSize.of(
+          List.of("kills", "partitions", "losses"),
+          List.of("kills", "pauses", "partitions", "losses"));
 
   private static final Set<String> PARTS =
       Set.of("", "starting", "clients write", "all is healed", "final checks");
@@ -52,7 +57,7 @@ final class ChaosTest {
   @TempDir Path folder;
 
   @Test
-  @OnProcesses
+  @LongForm
   void seedsOnRaftBreakNothing() throws Exception {
     quickSeedsPass(1, 1);
   }

@@ -15,7 +15,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sandstore.OnProcesses;
+import sandstore.LongForm;
+import sandstore.TestNodes;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.Range;
@@ -27,7 +28,7 @@ import sandstore.wire.chunk.ChunkRefs;
 
 /** A folder of 3+2 on real nodes, which die, lie, leave and join. */
 @Tag("slow")
-@OnProcesses
+@LongForm
 final class ErasureCodingTest {
   private static final int CHUNK = 256 << 10;
 
@@ -94,9 +95,10 @@ final class ErasureCodingTest {
     assertThat(lab.result("put").fields().get("survivesNodes")).isEqualTo(1);
     lab.ok("start " + others.get(0));
     awaitAllFragments(lab);
-    lab.ok("kill " + others.get(1) + "; pause " + others.get(2));
+    String silence = TestNodes.usesProcesses() ? "pause " : "cut client <-> ";
+    lab.ok("kill " + others.get(1) + "; " + silence + others.get(2));
     requireBytes(lab, bytes);
-    lab.ok("kill " + others.get(2));
+    lab.ok("kill " + others.get(2) + "; heal");
     assertThat(lab.run("put " + lab.path("file") + " /c/h").message())
         .contains("3+2 needs 4")
         .containsAnyOf("nothing was stored", "the file was not written");

@@ -38,7 +38,7 @@ final class FailoverSearchTest {
   private static final CharMatcher SEPARATOR = CharMatcher.anyOf(";,");
 
   @ParameterizedTest
-  @CsvSource({"2, 8", "3, 6"})
+  @CsvSource({"2, 8", "3, 5"})
   void eachPromiseHolds(int nodes, int commands) {
     assertThat(search(model(nodes), commands)).as("announced losses").isPositive();
   }

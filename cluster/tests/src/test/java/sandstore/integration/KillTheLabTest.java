@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,8 @@ final class KillTheLabTest {
             System.getProperty("java.class.path"),
             LabProcess.class.getName(),
             folder.toString());
+    Optional.ofNullable(System.getProperty("test.release"))
+        .ifPresent(release -> builder.command().add(1, "-Dtest.release=" + release));
     builder.command().addAll(List.of(lines));
     builder.redirectError(folder.resolve("lab.err").toFile());
     return builder.start();

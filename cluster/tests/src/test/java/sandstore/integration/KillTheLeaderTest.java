@@ -8,12 +8,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sandstore.OnProcesses;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.lab.reply.CommandResult;
 
 /** The leader dies during or after the put of a large file. */
 @Tag("slow")
-@OnProcesses
 final class KillTheLeaderTest {
   private static final long BYTES = 300_000_000;
 
@@ -35,8 +35,9 @@ final class KillTheLeaderTest {
   }
 
   @Test
+  @LongForm
   void killedInTheMiddleOfAPutNothingIsHalfThere() throws Exception {
-    killDuringPut(3, BYTES / 2);
+    killDuringPut(3, BYTES / TestSize.of(5, 2));
   }
 
   @Test

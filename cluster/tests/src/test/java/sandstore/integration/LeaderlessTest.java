@@ -22,7 +22,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.LongForm;
 import sandstore.OnProcesses;
+import sandstore.TestSize;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.cluster.clients.ValueCall;
 import sandstore.lab.event.EventTimeline;
@@ -61,8 +63,9 @@ final class LeaderlessTest {
   }
 
   @Test
+  @LongForm
   void antiEntropySendsFewKeysAfterOneMissedWriteAmongMany() throws Exception {
-    int keys = 20_000;
+    int keys = TestSize.of(4_000, 20_000);
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up leaderless --pace slow --hints off --read-repair off --anti-entropy off");
       try (UnrecordedClient client = lab.cluster().openClient("filler");
@@ -76,7 +79,7 @@ final class LeaderlessTest {
           put.get();
         }
       }
-      lab.ok("wait converged && node('node3').keys == 20000 within 60s");
+      lab.ok("wait converged && node('node3').keys == " + keys + " within 60s");
       lab.ok("isolate node3; put --text missed /many/7 --via node1; heal; expect !converged");
       long before = lab.view().order();
       lab.ok("quorum --anti-entropy on; wait converged within 60s");
@@ -96,7 +99,9 @@ final class LeaderlessTest {
       lab.ok("ls /many --limit 100000");
       assertThat((List<?>) lab.result("keys").fields().get("keys")).hasSize(keys);
       lab.ok(
-          "kill node2; wipe node2; start node2; wait healthy && node('node2').keys == 20000 within 120s");
+          "kill node2; wipe node2; start node2; wait healthy && node('node2').keys == "
+              + keys
+              + " within 120s");
     }
   }
 

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.lab.CommandSource;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -124,12 +126,13 @@ final class PartTest {
   }
 
   @Test
+  @LongForm
   void noMistakeOfAnyPartLosesAWriteOrStaysUnreported() throws Exception {
     try (TestLab lab = new TestLab(home)) {
       lab.ok(
           "up raft --nodes 4 --chunk-size 64KiB; transfer node1; repair --grace 1s; wait healthy within 60s; sample 512KiB big; put big /big");
       lab.ok("workload start registers --rate 20");
-      for (var mistake : MISTAKES.entrySet()) {
+      for (var mistake : TestSize.first(2, List.copyOf(MISTAKES.entrySet()))) {
         for (PartKind kind : PartKind.values()) {
           write(lab, kind.word() + ".sh", "valid", mistake.getKey());
           lab.ok("part use " + kind.word() + ".sh");

@@ -9,7 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.LongForm;
 import sandstore.OnProcesses;
+import sandstore.TestSize;
 import sandstore.lab.view.NodeView;
 
 /**
@@ -53,16 +55,18 @@ final class PowerLossTest {
   }
 
   @Test
+  @LongForm
   void withFsyncOffItLosesSome() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
-      lab.ok("up raft --nodes 3");
+      int nodes = TestSize.of(1, 3);
+      lab.ok("up raft --nodes " + nodes);
       lab.ok("unsafe fsync off");
       List<String> acknowledged = List.of("/f1", "/f2", "/f3", "/f4");
       for (String path : acknowledged) {
         lab.ok("put --text " + path + " " + path);
       }
       lab.ok("heal node1");
-      assertThat(lab.view().nodeFaults()).as("what is off stays off").hasSize(3);
+      assertThat(lab.view().nodeFaults()).as("what is off stays off").hasSize(nodes);
       lab.ok("powerloss all; start all");
       assertThat(lost(lab, acknowledged, "5s")).isNotEmpty();
       lab.ok("unsafe fsync on");

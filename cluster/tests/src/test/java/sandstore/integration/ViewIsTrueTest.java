@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.LongForm;
 import sandstore.OnProcesses;
 
 /** After each thing that can be done to a cluster, the view tells the truth again. */
@@ -12,7 +13,7 @@ final class ViewIsTrueTest {
   @TempDir Path folder;
 
   @Test
-  @OnProcesses
+  @LongForm
   void inRaft() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --chunk-size 64KiB");
@@ -38,14 +39,21 @@ final class ViewIsTrueTest {
       lab.ok("heal; put --text x /healed");
       ViewIsTrue.at("heal", lab);
 
+      lab.ok("restart all; wait leader != '' within 30s; put --text x /restarted");
+      ViewIsTrue.at("restart", lab);
+    }
+  }
+
+  @Test
+  @OnProcesses
+  void whileTheLeaderIsPaused() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft; put --text one /one");
       String paused = lab.leader();
       lab.ok("pause " + paused + "; wait leader != '' within 30s; put --text x /paused");
       ViewIsTrue.at("pause", lab);
       lab.ok("resume " + paused + "; put --text x /resumed");
       ViewIsTrue.at("resume", lab);
-
-      lab.ok("restart all; wait leader != '' within 30s; put --text x /restarted");
-      ViewIsTrue.at("restart", lab);
     }
   }
 

@@ -12,6 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.chaos.nemesis.Schedule;
@@ -27,11 +29,12 @@ final class WorkloadTest {
   @TempDir Path folder;
 
   @Test
+  @LongForm
   void clientsWorkWhileANodeIsKilledAndTheirHistoryIsKept() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --chunk-size 64KiB");
-      lab.ok("workload start registers");
-      lab.ok("workload start registers --clients 2");
+      lab.ok("workload start registers --rate " + TestSize.of(20, 100));
+      lab.ok("workload start registers --clients 2 --rate " + TestSize.of(20, 100));
       lab.ok("nemesis start kills --for 4s --seed 1 --save kills.json");
       assertThat(lab.run("nemesis start kills").status()).as("one nemesis at a time").isEqualTo(2);
       Schedule schedule = Schedule.parse(Files.readString(lab.path("kills.json")));

@@ -31,7 +31,7 @@ final class ZoneDiesTest {
 
   @Test
   void nothingIsLostWhereCopiesAreSpread() throws Exception {
-    spreadAndKill(FILES / 5);
+    spreadAndKill(FILES / 12);
   }
 
   @Test

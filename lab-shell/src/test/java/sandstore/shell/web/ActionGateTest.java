@@ -7,12 +7,15 @@ import static sandstore.shell.web.Browser.eventually;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.interactions.Actions;
+import sandstore.LongForm;
+import sandstore.TestSize;
 
 /** Each way to act on the live page, in each state of the page. Only the present acts. */
 @Tag("slow")
@@ -87,6 +90,10 @@ final class ActionGateTest {
               "a drag between nodes", "cut ", browser -> browser.swipe("#node2", "#node3")),
           PageAction.of("a drag down", "partition ", ActionGateTest::cutDown));
 
+  /** All actions pass one gate. The short form takes one for each way to reach it. */
+  private static final List<PageAction> CHOSEN =
+      TestSize.of(Stream.of(0, 8, 11, 13).map(ACTIONS::get).toList(), ACTIONS);
+
   @TempDir Path folder;
 
   private static void cutDown(Browser browser) {
@@ -100,17 +107,18 @@ final class ActionGateTest {
   }
 
   @Test
+  @LongForm
   void onlyThePresentActs() {
     try (Browser browser = Browser.withReducedMotion();
         WebLab web = new WebLab(folder)) {
       web.ok("up raft; " + AWAIT_HEALTH);
       // Each start of the server draws the whole run again, so the restarts come first.
-      for (PageAction action : ACTIONS) {
+      for (PageAction action : CHOSEN) {
         web.ok(action.setUp());
         withoutAConnection(browser, web, action);
         web.ok(UNDO);
       }
-      for (PageAction action : ACTIONS) {
+      for (PageAction action : CHOSEN) {
         web.ok(action.setUp());
         withTheReadOnlyKey(browser, web, action);
         inThePast(browser, web, action);

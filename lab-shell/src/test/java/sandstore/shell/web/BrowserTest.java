@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.interactions.Actions;
-import sandstore.OnProcesses;
+import sandstore.LongForm;
 import sandstore.TestNodes;
 import sandstore.gateway.http.HttpListener;
 import sandstore.lab.view.ClusterView;
@@ -35,7 +35,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /** A real browser uses the page of a real cluster. */
 @Tag("slow")
-@OnProcesses
+@LongForm
 final class BrowserTest {
   private static final String MARKUP = "<img src=x onerror=alert(1)>\"&amp;\\n";
   private static final String RIGHT_TO_LEFT = Character.toString(0x202e);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
-import sandstore.OnProcesses;
+import sandstore.LongForm;
 import sandstore.lab.CommandSource;
 import sandstore.lab.card.Card;
 
@@ -23,7 +23,7 @@ final class LessonPageTest {
   @TempDir private Path folder;
 
   @Test
-  @OnProcesses
+  @LongForm
   void theActingKeyTakesAWholeLesson() throws IOException {
     try (Browser browser = Browser.withReducedMotion();
         WebLab web = new WebLab(folder);

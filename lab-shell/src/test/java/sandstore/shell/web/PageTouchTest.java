@@ -4,19 +4,18 @@ package sandstore.shell.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
-import sandstore.OnProcesses;
+import sandstore.LongForm;
 import sandstore.TestNodes;
 
 /** A learner breaks and repairs a real cluster in Chromium, without typing a command. */
 @Tag("slow")
-@OnProcesses
+@LongForm
 final class PageTouchTest {
   private static final String EQUAL_LOGS =
       "wait underReplicated == 0 && nodes.all(n, n.commitIndex == node(leader).lastIndex) within 60s";
@@ -98,7 +97,7 @@ final class PageTouchTest {
   }
 
   private static void turnPages(Browser browser, WebLab web) {
-    IntStream.range(0, 80).forEach(i -> web.ok("cp /file2 /copy" + i));
+    web.ok("repeat --quiet 80 cp /file2 /copy$i");
     browser.click("Chunks");
     browser.awaitText("#picture", "Rows 1 to 80 of 82");
     browser.click("Next rows");

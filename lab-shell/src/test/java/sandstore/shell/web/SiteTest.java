@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
+import sandstore.LongForm;
 import sandstore.TestNodes;
+import sandstore.TestSize;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lessons.catalog.LessonCatalog;
@@ -50,6 +52,7 @@ final class SiteTest {
 
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  @LongForm
   void theFirstLessonAndATeachersLessonPlayFromFiles() throws Exception {
     Path own = folder.resolve("mine.md");
     String skeleton =
@@ -76,7 +79,9 @@ final class SiteTest {
       keepTheProgress(firefox, site);
       keepReleasedProgress(firefox, site);
       SiteReader reader = new SiteReader(firefox);
-      reader.read(site.resolve("lesson-first-hour.html"), true);
+      if (TestSize.isLong()) {
+        reader.read(site.resolve("lesson-first-hour.html"), true);
+      }
       reader.read(site.resolve("lesson-mine.html"), false);
       assertThat(reader.problems).isEmpty();
     }
@@ -230,7 +235,7 @@ final class SiteTest {
     browser.open(site.resolve("index.html").toUri().toString());
     browser.find("#start");
     reader.audit("map");
-    // Firefox reads this lesson on a wide screen. Chromium does that in the long test.
+    // The long tests also read this lesson on a wide screen.
     readOnAPhone(reader, browser, site.resolve("lesson-first-hour.html"));
     read(reader, browser, site.resolve("lesson-mine.html"));
     return reader.problems;

@@ -54,7 +54,7 @@ enum GradeFormat {
     };
   }
 
-  private static String json(Object value) throws IOException {
+  private static String json(Object value) {
     return JsonLines.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
   }
 

@@ -24,12 +24,14 @@ import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.lab.syntax.CommandLineParser;
 
-/** Each of 200 students gets the row that her work deserves, whatever the others hand in. */
+/** Each student of a class gets the row that her work deserves, whatever the others hand in. */
 @Tag("slow")
 class GeneratedClassTest {
-  private static final int STUDENTS = 200;
+  private static final int STUDENTS = TestSize.of(40, 200);
   private static final List<String> ODD_NAMES =
       List.of(
           "=1+1",
@@ -101,6 +103,7 @@ class GeneratedClassTest {
   }
 
   @Test
+  @LongForm
   void eachStudentGetsTheExpectedRow() throws Exception {
     try (ClassroomLab lab = new ClassroomLab(folder)) {
       lab.write("quiz.md", ClassroomLab.QUIZ);

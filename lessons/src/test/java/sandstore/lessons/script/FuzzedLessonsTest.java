@@ -10,11 +10,13 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sandstore.LongForm;
+import sandstore.TestSize;
 
 /** Any file is either read as a lesson or refused with its errors. */
 @Tag("slow")
 final class FuzzedLessonsTest {
-  private static final int LESSONS = 1500;
+  private static final int LESSONS = TestSize.of(300, 1500);
   private static final List<String> PIECES =
       List.of(
           "---\n",
@@ -34,6 +36,7 @@ final class FuzzedLessonsTest {
           "\t");
 
   @Test
+  @LongForm
   void aLessonIsReadOrItsMistakesAreReported() throws Exception {
     List<String> lessons = lessons();
     int bad = 0;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class LinterTest {
   }
 
   @Test
+  @Tag("slow")
   void lessonsThatComeWithTheLabHaveNoMistakes() throws IOException, LessonException {
     for (Lesson lesson : LessonCatalog.graded()) {
       assertThat(Linter.lint(lesson, lab::findErrorInLesson, LessonCatalog.ids()))

@@ -10,6 +10,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
@@ -21,7 +23,7 @@ import sandstore.lab.syntax.UsageException;
 /** What people type, and files that they have from others. */
 @Tag("slow")
 final class FuzzedLinesTest {
-  private static final int LINES = 4000;
+  private static final int LINES = TestSize.of(1000, 4000);
   private static final int HISTORIES = 2000;
 
   private static final List<String> GOOD =
@@ -44,6 +46,7 @@ final class FuzzedLinesTest {
   @TempDir Path folder;
 
   @Test
+  @LongForm
   void aLineIsUnderstoodOrRefused() throws Exception {
     Path home = folder.resolve("home");
     LabSettings settings =
@@ -77,7 +80,7 @@ final class FuzzedLinesTest {
     assertThat(tally.total()).isEqualTo(LINES);
     assertThat(tally.refused())
         .as("some are right, most are not")
-        .isBetween(LINES / 2, LINES - 100);
+        .isBetween(LINES / 2, LINES - LINES / 40);
     assertThat(folder.toFile().list()).containsExactlyInAnyOrder("home", "work");
   }
 

@@ -8,7 +8,8 @@ import sandstore.lab.process.NodeLauncher;
 
 /** Runs a node inside this JVM if its command, or this JVM, has the {@link #FLAG}. */
 public final class EmbeddedNodeLauncher implements NodeLauncher {
-  private static final String PROPERTY = "sandstore.embedded";
+  /** The system property that embeds all nodes of this JVM. */
+  public static final String PROPERTY = "sandstore.embedded";
 
   /** A JVM flag. */
   public static final String FLAG = "-D" + PROPERTY + "=true";

@@ -11,7 +11,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.leaderless.SimulatedRing.Context;
 import sandstore.leaderless.SimulatedRing.Host;
 import sandstore.leaderless.SimulatedRing.HostMistake;
@@ -119,15 +121,20 @@ final class EveryOrderTest {
     }
   }
 
+  static List<String> requests() {
+    return TestSize.first(
+        3,
+        List.of(
+            "new 1, read 3",
+            "new 1, other 2",
+            "new 1, delete 2",
+            "delete 1, read 3",
+            "new 1, other 1"));
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "new 1, read 3",
-        "delete 1, read 3",
-        "new 1, other 2",
-        "new 1, delete 2",
-        "new 1, other 1"
-      })
+  @MethodSource("requests")
+  @LongForm
   void theDefaultsLoseNothingInAnyOrder(String requests) {
     Search search = new Search(SAFE, requests);
     assertThat(search.violations).isEmpty();

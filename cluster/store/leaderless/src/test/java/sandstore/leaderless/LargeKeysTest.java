@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.leaderless.SimulatedRing.Context;
 import sandstore.leaderless.SimulatedRing.Host;
 import sandstore.leaderless.SimulatedRing.HostMistake;
@@ -219,8 +221,10 @@ final class LargeKeysTest {
   }
 
   @Test
-  void fifteenReplicasThatEachAcceptedTheMostConverge() {
-    var settings = QuorumRules.defaults(15, 15).toBuilder().setReads(15).setHintsOff(true);
+  @LongForm
+  void manyReplicasThatEachAcceptedTheMostConverge() {
+    int nodes = TestSize.of(5, 15);
+    var settings = QuorumRules.defaults(nodes, nodes).toBuilder().setReads(nodes).setHintsOff(true);
     ring = new SimulatedRing(settings.build(), HostMistake.NONE);
     for (Host host : ring.hosts) {
       ring.write(host, "/big", "far " + host.id, Context.NONE.withStrangers(host.id + "-", 31));
@@ -232,10 +236,10 @@ final class LargeKeysTest {
     ring.healAndCheck();
     node(1).restart(true);
     ring.healAndCheck();
-    assertThat(siblings(node(1), "/wide")).isEqualTo(45);
+    assertThat(siblings(node(1), "/wide")).isEqualTo(3 * nodes);
 
     Context read = ring.readNow(node(1), "/big");
-    assertThat(read.values()).hasSize(3_000);
+    assertThat(read.values()).hasSize(200 * nodes);
     ring.write(node(1), "/big", "one", read);
     ring.deliverAll();
     assertThat(ring.readNow(node(2), "/big").values()).isEqualTo(Set.of("one"));

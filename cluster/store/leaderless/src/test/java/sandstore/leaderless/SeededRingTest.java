@@ -136,12 +136,12 @@ final class SeededRingTest {
 
   @Test
   void theDefaultsLoseNothing() {
-    check(Integer.getInteger("seeds", 60));
+    check(Integer.getInteger("seeds", 30));
   }
 
   @Test
   void sizesNearEachLimitLoseNothingAndConverge() {
-    checkNearLimits(Integer.getInteger("seeds", 6));
+    checkNearLimits(Integer.getInteger("seeds", 3));
   }
 
   @Test

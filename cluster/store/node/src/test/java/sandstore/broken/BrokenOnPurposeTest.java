@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import sandstore.LongForm;
+import sandstore.TestSize;
 
 /** Each mistake is noticed, and where none was made nothing is. */
 @Tag("slow")
@@ -21,11 +23,12 @@ final class BrokenOnPurposeTest {
   @TempDir Path folder;
 
   static List<Mutant> mutants() {
-    return Mutant.ALL;
+    return TestSize.first(3, Mutant.ALL);
   }
 
   @ParameterizedTest
   @MethodSource("mutants")
+  @LongForm
   void theMistakeIsNoticed(Mutant mutant) throws Exception {
     Path classes = folder.resolve("classes");
     mutant.compile(classes);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,11 +37,13 @@ class SmokeTest {
   }
 
   @Test
+  @Tag("prove")
   void aLessonGoesAsItSays() throws IOException, InterruptedException {
     assertThat(lab(Map.of(), "lesson test first-hour --solutions")).contains("first-hour");
   }
 
   @Test
+  @Tag("slow")
   void javaOptionsAndAnUnusableTemporaryFolderStopNothing()
       throws IOException, InterruptedException {
     Map<String, String> environment =

@@ -71,6 +71,7 @@ final class DrawnCards implements LearnerScreen {
   private final Lab lab;
   private final List<String> problems;
   private final BiConsumer<FrameSize, Canvas> screens;
+  private final Runnable atTheEnd;
   private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
   private final CommandOutput output = new CommandOutput(line -> {});
   private final Map<FrameSize, CardScreen> cardScreens =
@@ -83,7 +84,9 @@ final class DrawnCards implements LearnerScreen {
   /** The marks that were not visible while the task was open; the task may create their objects. */
   private List<String> dueAfterTask = List.of();
 
-  DrawnCards(Lab lab, List<String> problems, BiConsumer<FrameSize, Canvas> screens) {
+  DrawnCards(
+      Lab lab, List<String> problems, BiConsumer<FrameSize, Canvas> screens, Runnable atTheEnd) {
+    this.atTheEnd = atTheEnd;
     this.lab = lab;
     this.problems = problems;
     this.screens = screens;
@@ -147,6 +150,9 @@ final class DrawnCards implements LearnerScreen {
       checkText(card, drawn, screen(size).top(), done);
       drawn.overprints().forEach(text -> report(card, "it overprints other text: " + text));
       checkFrame(card, drawn, size);
+    }
+    if (card.kind() == Card.Kind.END) {
+      atTheEnd.run();
     }
     if (done) {
       output.replies().dismiss();

@@ -34,7 +34,7 @@ import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Plays the solutions of each lesson and puzzle, and draws every card at 80x24 and 120x36. {@link
- * DrawnCards} has the checks.
+ * DrawnCards} has the checks. {@link SolvedGrade} then grades the recording of the same play.
  *
  * <p>{@code -Dlessons=lock,cap} chooses lessons. {@code -Dcards.dump=FOLDER} writes their screens
  * as text.
@@ -92,7 +92,17 @@ final class EveryCardTest {
                 .computeIfAbsent(size, key -> new ArrayList<>())
                 .add(String.join("\n", screen.lines()) + "\n====");
     LessonTrial.Result result =
-        trial.cards(lesson, lab -> new DrawnCards(lab, problems, keep)).play().call();
+        trial
+            .cards(
+                lesson,
+                lab ->
+                    new DrawnCards(
+                        lab,
+                        problems,
+                        keep,
+                        () -> problems.addAll(SolvedGrade.problems(lab, lesson))))
+            .play()
+            .call();
     if (!result.passed()) {
       problems.add(result.problem());
     }

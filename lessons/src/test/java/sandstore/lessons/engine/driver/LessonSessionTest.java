@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
@@ -172,6 +174,7 @@ class LessonSessionTest {
 
   /** A view, the prompt and the web page read the lesson while a command changes its screen. */
   @Test
+  @LongForm
   void anotherThreadReadsOneScreenAtATime() {
     AtomicBoolean playing = new AtomicBoolean(true);
     CompletableFuture<Void> reader =
@@ -192,7 +195,7 @@ class LessonSessionTest {
             task -> new Thread(task, "reader").start());
     try {
       types("lesson start sums.md");
-      for (int i = 0; i < 100 && !reader.isDone(); i++) {
+      for (int i = 0; i < TestSize.of(25, 100) && !reader.isDone(); i++) {
         assertThat(types("a; next; a; skip")).contains("Last.");
         types("lesson reset");
       }

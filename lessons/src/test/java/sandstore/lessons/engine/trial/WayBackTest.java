@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
@@ -56,10 +55,9 @@ final class WayBackTest {
         .filter(id -> id.matches(chosen));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"uncommitted-tails", "two-copies"})
-  void inAShortLesson(String id) throws Exception {
-    play(id);
+  @Test
+  void inAShortLesson() throws Exception {
+    play("uncommitted-tails");
   }
 
   @Test

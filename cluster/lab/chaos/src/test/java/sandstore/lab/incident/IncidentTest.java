@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.OnProcesses;
 import sandstore.TestNodes;
+import sandstore.TestSize;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
@@ -159,6 +160,9 @@ class IncidentTest {
             .until(() -> trace(cluster, incident, place, before), Optional::isPresent)
             .orElseThrow();
 
+    if (!TestSize.isLong()) {
+      session.stopClients(); // each of their events must be checked
+    }
     assertHiddenEverywhere(lab, incident, before);
     logs()
         .forEach((log, text) -> {

@@ -1,6 +1,7 @@
 package sandstore.lab.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.common.io.Resources;
 import java.io.IOException;
@@ -21,8 +22,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.LongForm;
+import sandstore.TestSize;
 
 /**
  * Installed S3 clients store a tree and read it back, with the settings that the lab prints. The
@@ -43,15 +47,22 @@ final class OtherClientsTest {
 
   @TempDir Path folder;
 
+  /** The first two use most of the API. */
+  static List<Arguments> clients() {
+    return TestSize.first(
+        2,
+        List.of(
+            arguments("rclone", "kill"),
+            arguments("aws", "full"),
+            arguments("s3cmd", "partition"),
+            arguments("restic", "kill"),
+            arguments("boto3", "partition"),
+            arguments("curl", "none")));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "rclone,kill",
-    "s3cmd,partition",
-    "restic,kill",
-    "aws,full",
-    "boto3,partition",
-    "curl,none"
-  })
+  @MethodSource("clients")
+  @LongForm
   void aSmallTreeComesBack(String client, String fault) throws Exception {
     storeAndRead(client, fault, 12, 17);
   }

@@ -14,7 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import sandstore.LongForm;
+import sandstore.TestSize;
 import sandstore.client.AsyncStore;
 import sandstore.client.Call;
 import sandstore.client.Progress;
@@ -28,8 +30,13 @@ final class S3VersionLimitTest {
 
   @TempDir Path folder;
 
+  static List<String> topologies() {
+    return TestSize.first(1, List.of("raft", "basic"));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"basic", "raft"})
+  @MethodSource("topologies")
+  @LongForm
   void aKeyAtTheLimitRefusesEachFurtherVersionUntilOneIsDeleted(String topology) throws Exception {
     try (ServedLab lab = new ServedLab(folder, "up " + topology)) {
       lab.ok("s3 mb s3://demo; s3 versioning s3://demo Enabled; s3 put s3://demo/k --text oldest");

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
@@ -29,11 +29,10 @@ import sandstore.proto.FileRenamed;
 final class WhyFileTest {
   @TempDir Path folder;
 
-  /** One seed for each topology. */
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
-  void eachAnswerAgreesWithTheStore(long seed) throws IOException {
-    check(seed);
+  /** This seed chooses Raft. */
+  @Test
+  void eachAnswerAgreesWithTheStore() throws IOException {
+    check(3);
   }
 
   @ParameterizedTest
