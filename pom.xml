@@ -78,6 +78,7 @@
     <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <!-- JRaft's old generated code does not run on protobuf 4.32 or 3.25. -->
     <protobuf.version>4.37.1</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <reactor.version>3.9.1</reactor.version>
