@@ -8,14 +8,20 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 class ProcessorTimeTest {
+  /** The subshell works until the system reports 30 ticks for it, which is 0.3 s. */
+  private static final String WORK =
+      """
+      (until read -r _ _ _ _ _ _ _ _ _ _ _ _ _ user system _ </proc/self/stat &&
+        [ $((user + system)) -ge 30 ]; do :; done); true
+      """;
+
   @Test
   @EnabledOnOs(OS.LINUX)
   void aGrandchildThatHasEndedCounts() throws Exception {
     double before = ProcessorTime.Reading.now().children();
 
-    // The system ends the loop after one second of processor time.
-    new ProcessBuilder("sh", "-c", "(ulimit -t 1; while :; do :; done); true").start().waitFor();
+    assertThat(new ProcessBuilder("sh", "-c", WORK).start().waitFor()).isZero();
 
-    assertThat(ProcessorTime.Reading.now().children() - before).isGreaterThan(0.9);
+    assertThat(ProcessorTime.Reading.now().children() - before).isGreaterThan(0.25);
   }
 }
