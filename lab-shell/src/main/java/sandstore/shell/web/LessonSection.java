@@ -108,7 +108,9 @@ final class LessonSection {
 
   private Optional<ClassPoll> pollOf(Card card, List<ClassPoll> polls) {
     if (card.asks()) {
-      asked = polls.stream().filter(poll -> poll.result().isEmpty()).findFirst();
+      // A poll closes a moment before its card is replaced.
+      Optional<ClassPoll> earlier = asked.filter(_ -> askedOnCard == card.number());
+      asked = polls.stream().filter(poll -> poll.result().isEmpty()).findFirst().or(() -> earlier);
       askedOnCard = card.number();
       return asked;
     }

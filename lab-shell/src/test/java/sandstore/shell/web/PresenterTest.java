@@ -11,6 +11,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import sandstore.TestNodes;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
+import sandstore.lab.card.Card;
+import sandstore.lab.reply.JsonLines;
+import sandstore.shell.view.PageState;
+import tools.jackson.databind.JsonNode;
 
 /** A presenter shows a lesson and the drill with the two keys of a remote. */
 @Tag("slow")
@@ -95,6 +102,35 @@ kill node1
       forward(browser, "Reveal");
       browser.find(".tally .right");
       assertThat(browser.errors()).isEmpty();
+    }
+  }
+
+  @Test
+  void theVotesAppearAlsoIfThePageSeesTheirQuestionAfterThePollHasClosed() throws IOException {
+    Files.writeString(folder.resolve("talk.md"), LESSON);
+    try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
+      lab.showCards(true);
+      lab.runOrThrow("lesson start talk.md --present");
+      while (!lab.card().asks()) {
+        lab.runOrThrow("next");
+      }
+      Card question = lab.card();
+      LessonSection section = new LessonSection(lab);
+      PageState page = new PageState(0);
+      LessonSection.polls(lab).getFirst().vote("a phone", "b");
+      section.update(page, question);
+
+      lab.runOrThrow("answer");
+      section.update(page, question);
+      section.update(page, lab.card());
+
+      assertThat(
+              JsonLines.MAPPER
+                  .valueToTree(page.whole())
+                  .at("/lesson/card/tally")
+                  .findValues("votes"))
+          .map(JsonNode::asInt)
+          .containsExactly(0, 1);
     }
   }
 
