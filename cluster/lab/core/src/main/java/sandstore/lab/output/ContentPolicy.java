@@ -17,8 +17,16 @@ public interface ContentPolicy {
    */
   boolean allows(String content, boolean typed);
 
-  /** Whether the CRC32C of a chunk may stay, because its reader knows that content already. */
-  default boolean allowsChecksum(int crc32c) {
+  /**
+   * Whether the checksum of a chunk, a log entry or a request may stay, because its reader knows it
+   * already.
+   */
+  default boolean allowsChecksum(int checksum) {
+    return false;
+  }
+
+  /** The same for the SHA-256 of a content, in hexadecimal. */
+  default boolean allowsHash(String sha256) {
     return false;
   }
 }

@@ -32,8 +32,8 @@ import sandstore.proto.ValueVersion;
  *   <li>A short content stays only if the {@link ContentPolicy} allows it. Otherwise the event
  *       looks like that of a long file.
  *   <li>A hash would give a short content away, because a program can try each PIN. So each SHA-256
- *       is replaced by an alias, which shows only which contents are equal. Checksums are removed,
- *       unless the policy allows them.
+ *       is replaced by an alias, which shows only which contents are equal. Checksums are removed.
+ *       The policy can allow single hashes and checksums.
  *   <li>A sentence keeps a quotation only if that content has stayed in an earlier event.
  * </ul>
  */
@@ -95,12 +95,10 @@ final class ContentRedactor {
               .setSha256(alias(version.getSha256()))
               .clearValue()
               .build();
-      case ChunkStored stored ->
-          policy.allowsChecksum(stored.getCrc32C())
-              ? stored
-              : stored.toBuilder().clearCrc32C().build();
-      case EntriesAppended entries -> entries.toBuilder().clearChecksums().build();
-      case RequestServed request -> request.toBuilder().clearVariant().build();
+      case ChunkStored stored -> stored.toBuilder().setCrc32C(checksum(stored.getCrc32C())).build();
+      case EntriesAppended entries -> redact(entries);
+      case RequestServed request ->
+          request.toBuilder().setVariant(checksum(request.getVariant())).build();
       case InvariantJudged _, InvariantPicture _, ClockChanged _, ClockStepped _, ClockPicture _ ->
           MessageTexts.map(part, (_, text) -> sentence(text));
       default -> throw new IllegalArgumentException(part.getDescriptorForType().getName());
@@ -115,6 +113,18 @@ final class ContentRedactor {
       redacted.setEtag(alias(ok.getValue()).asLong() >>> 1);
     }
     return redacted.build();
+  }
+
+  private EntriesAppended redact(EntriesAppended entries) {
+    var redacted = entries.toBuilder().clearChecksums();
+    if (entries.getChecksumsList().stream().anyMatch(policy::allowsChecksum)) {
+      entries.getChecksumsList().forEach(each -> redacted.addChecksums(checksum(each)));
+    }
+    return redacted.build();
+  }
+
+  private int checksum(int checksum) {
+    return policy.allowsChecksum(checksum) ? checksum : 0;
   }
 
   private String shown(String content, boolean typed) {
@@ -137,7 +147,9 @@ final class ContentRedactor {
   }
 
   private HashCode alias(String sha256) {
-    return aliases.computeIfAbsent(sha256, _ -> Hashing.sha256().hashLong(++aliasCount));
+    return policy.allowsHash(sha256)
+        ? HashCode.fromString(sha256)
+        : aliases.computeIfAbsent(sha256, _ -> Hashing.sha256().hashLong(++aliasCount));
   }
 
   /** A content can have quotes itself, so all from the first quote to the last one is removed. */

@@ -81,6 +81,41 @@ final class ContentRedactorTest {
 
   @ParameterizedTest
   @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          chunk_stored { crc32c: 5 }             | chunk_stored { crc32c: 5 }
+          request_served { variant: 5 }          | request_served { variant: 5 }
+          request_served { variant: 6 }          | request_served { }
+          entries_appended { checksums: [6, 5] } | entries_appended { checksums: [0, 5] }
+          entries_appended { checksums: [6, 7] } | entries_appended { }
+          operation_ok { value: "6162" etag: 9 } | operation_ok { value: "6162" etag: 9 }
+          """)
+  void whatThePolicyNamesStays(String event, String expected) throws IOException {
+    ContentPolicy knowing =
+        new ContentPolicy() {
+          @Override
+          public boolean allows(String content, boolean typed) {
+            return false;
+          }
+
+          @Override
+          public boolean allowsChecksum(int checksum) {
+            return checksum == 5;
+          }
+
+          @Override
+          public boolean allowsHash(String sha256) {
+            return sha256.equals("6162");
+          }
+        };
+
+    assertThat(new ContentRedactor(knowing).removeFrom(TextFormat.parse(event, Event.class)))
+        .isEqualTo(TextFormat.parse(expected, Event.class));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
       delimiter = ';',
       quoteCharacter = '`',
       textBlock =
