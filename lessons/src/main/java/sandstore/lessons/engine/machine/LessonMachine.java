@@ -22,6 +22,9 @@ import sandstore.lessons.engine.machine.Output.Action;
  * and no file. An instance holds the changing copy of the state during one call.
  */
 public final class LessonMachine {
+  /** On a busy machine, a line that is replayed on a new cluster can miss its timeout. */
+  private static final int MAX_REPLAYS = 2;
+
   /**
    * The result of one input. If the new phase is busy, the driver must perform the outputs, and
    * then pass their result as the next input.
@@ -272,8 +275,8 @@ public final class LessonMachine {
         }
       }
       case RESTORING, REPLAYING, SOLVING -> {
-        if (!restore.newCluster()) {
-          restore(restore.purpose(), place, Change.OTHER);
+        if (restore.newClusters() < (phase == Phase.REPLAYING ? MAX_REPLAYS : 1)) {
+          startNewCluster(restore.purpose(), restore.newClusters() + 1);
         } else if (phase == Phase.SOLVING) {
           leaveUndone();
         } else {
@@ -419,16 +422,20 @@ public final class LessonMachine {
   private void restore(Purpose purpose, int target, Change change) {
     place = target;
     if (change == Change.NONE && !offPlan) {
-      restore = new Restore(purpose, target, target, false);
+      restore = new Restore(purpose, target, target, 0);
       arrive();
     } else if (change == Change.FAULTS && !offPlan && steps.canRestartChecksAt(target)) {
-      restore = new Restore(purpose, target, steps.placeOf(step().screen(), -1), false);
+      restore = new Restore(purpose, target, steps.placeOf(step().screen(), -1), 0);
       enter(Phase.RESTORING, Action.UNDO_FAULTS);
     } else {
-      restore = new Restore(purpose, steps.replayStart(target), steps.clusterStart(target), true);
-      phase = Phase.RESTORING;
-      outputs.add(new Output(Action.NEW_CLUSTER, steps.get(restore.from()), Optional.empty()));
+      startNewCluster(purpose, 1);
     }
+  }
+
+  private void startNewCluster(Purpose purpose, int number) {
+    restore = new Restore(purpose, steps.replayStart(place), steps.clusterStart(place), number);
+    phase = Phase.RESTORING;
+    outputs.add(new Output(Action.NEW_CLUSTER, steps.get(restore.from()), Optional.empty()));
   }
 
   private void replay() {

@@ -34,11 +34,16 @@ public record LessonState(
    *
    * @param from the first step whose effect the cluster lacks
    * @param cursor the next step to replay; past the target when the replay has ended
-   * @param newCluster false if the running cluster is kept
+   * @param newClusters how many it has started; 0 if the running cluster is kept
    */
-  public record Restore(Purpose purpose, int from, int cursor, boolean newCluster) {
+  public record Restore(Purpose purpose, int from, int cursor, int newClusters) {
+    /** Whether the running cluster is replaced. */
+    public boolean newCluster() {
+      return newClusters > 0;
+    }
+
     Restore at(int next) {
-      return new Restore(purpose, from, next, newCluster);
+      return new Restore(purpose, from, next, newClusters);
     }
 
     /** The checks need their whole screen, and a local file outlasts its cluster. */
@@ -74,7 +79,7 @@ public record LessonState(
         Input.Stride.CARD,
         false,
         false,
-        new Restore(Purpose.ARRIVE, 0, 0, true),
+        new Restore(Purpose.ARRIVE, 0, 0, 1),
         Map.copyOf(answers),
         Map.of(),
         List.of(),

@@ -12,9 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.card.Card;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LessonCatalog;
@@ -89,10 +92,11 @@ final class LessonMachineTest {
     }
 
     /**
-     * A restore may fail in place, and on a new cluster, so a command passes each step a few times.
+     * A restore may fail in place, and on two new clusters, so a command passes each step a few
+     * times.
      */
     void settle(Supplier<Signal> results) {
-      for (int left = 4 * steps.size(); state.phase().isBusy(); left--) {
+      for (int left = 5 * steps.size(); state.phase().isBusy(); left--) {
         assertThat(left).as("%s stays busy", state).isPositive();
         apply(results.get());
       }
@@ -225,5 +229,22 @@ final class LessonMachineTest {
           .startsWith(Action.NEW_CLUSTER)
           .endsWith(Action.RESUME_TASK);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, WORKING", "2, NOT_READY"})
+  void aReplayThatFailsRunsOnceMore(int failures, Phase end) {
+    Run run = at("retry-storms", "cause-ends");
+    run.outputs.clear();
+    AtomicInteger left = new AtomicInteger(failures);
+
+    run.apply(new Input.Command(Verb.RETRY, Stride.CARD, Change.OTHER, ""));
+    run.settle(() ->
+        run.state.phase() == Phase.REPLAYING && left.getAndDecrement() > 0
+            ? Signal.FAILED
+            : Signal.SUCCEEDED);
+
+    assertThat(run.state.phase()).isEqualTo(end);
+    assertThat(run.outputs).filteredOn(output -> output.action() == Action.NEW_CLUSTER).hasSize(2);
   }
 }
