@@ -114,10 +114,11 @@ final class AdviceTrial {
   }
 
   private void setUp() throws IOException {
-    terminal.require("up " + plan.options() + "; repair --grace 2s");
+    terminal.require("up " + plan.options());
+    repeatUntilDone("repair --grace 2s");
     plan.policies()
         .forEach((folder, policy) ->
-            terminal.require("mkdir " + folder + "; policy " + folder + " " + policy));
+            repeatUntilDone("mkdir -p " + folder + "; policy " + folder + " " + policy));
     for (String folder : folders) {
       await().pollInSameThread().until(() -> put(folder + "/first", true, "30s"));
     }
@@ -126,6 +127,11 @@ final class AdviceTrial {
     }
     await().until(() -> isReplicated(lab.view()));
     owed.replicated();
+  }
+
+  /** The first requests of a cold JVM are slow enough to cause elections. */
+  private void repeatUntilDone(String line) {
+    await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> terminal.succeeds(line));
   }
 
   private static boolean isReplicated(ClusterView view) {

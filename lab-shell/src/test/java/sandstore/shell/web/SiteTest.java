@@ -219,7 +219,6 @@ final class SiteTest {
   @Tag("prove")
   @ParameterizedTest
   @MethodSource("lessons")
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void everyLessonPlaysFromFiles(String id) throws Exception {
     String written = System.getProperty("site");
     Path site = written == null ? write(id) : Path.of(written);

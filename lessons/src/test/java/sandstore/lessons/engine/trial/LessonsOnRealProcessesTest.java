@@ -64,12 +64,14 @@ class LessonsOnRealProcessesTest {
                         .toList())));
   }
 
+  /** {@link LessonsWithLoadTest} has the lessons that need idle processors. */
   @TestFactory
   @Tag("prove")
   @Execution(ExecutionMode.CONCURRENT)
   Stream<DynamicContainer> hintsHelpInEveryLesson() {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
     return LessonCatalog.lessons().stream()
+        .filter(lesson -> !LessonTrial.needsIdleProcessors(lesson))
         .map(lesson ->
             DynamicContainer.dynamicContainer(
                 lesson.id(),

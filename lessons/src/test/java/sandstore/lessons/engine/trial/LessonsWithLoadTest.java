@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.script.Lesson;
 
 /** Plays the lessons whose load must be the only one on the machine. */
 @Isolated
@@ -25,21 +27,28 @@ class LessonsWithLoadTest {
   @RepeatedTest(10)
   @Tag("prove")
   void solutionsPassTenTimes() throws Exception {
-    play(false);
+    play((trial, lesson) -> trial.walks(lesson, false));
   }
 
   @Test
   @Tag("prove")
   void wrongPathsFail() throws Exception {
-    play(true);
+    play((trial, lesson) -> trial.walks(lesson, true));
   }
 
-  private void play(boolean wrongPaths) throws Exception {
+  @Test
+  @Tag("prove")
+  void hintsHelpAfterWrongMoves() throws Exception {
+    play((trial, lesson) -> List.of(trial.detours(lesson, 1), trial.detours(lesson, 2)));
+  }
+
+  private void play(BiFunction<LessonTrial, Lesson, List<LessonTrial.Walk>> paths)
+      throws Exception {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), 3);
     List<LessonTrial.Walk> walks =
         LessonCatalog.graded().stream()
             .filter(LessonTrial::needsIdleProcessors)
-            .flatMap(lesson -> trial.walks(lesson, wrongPaths).stream())
+            .flatMap(lesson -> paths.apply(trial, lesson).stream())
             .toList();
     assertThat(walks).isNotEmpty();
     for (LessonTrial.Walk walk : walks) {
