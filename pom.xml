@@ -132,7 +132,7 @@
     <test.reports>surefire-reports</test.reports>
     <!-- Test classes at once, each in a JVM of its own. -->
     <test.forks>1</test.forks>
-    <!-- Only cluster/tests changes this, so that -Dtest.cluster.forks can give it more. -->
+    <!-- Only lessons and cluster/tests change this, so that CI can give them more. -->
     <test.module.forks>${test.forks}</test.module.forks>
     <!-- By JUnit's tags. The profiles of these names run the others. -->
     <test.groups/>
@@ -926,6 +926,12 @@
           </plugin>
           <plugin>
             <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <!-- These jars are read once, right away. -->
+              <archive>
+                <compress>false</compress>
+              </archive>
+            </configuration>
             <executions>
               <execution>
                 <id>test-classes</id>

@@ -189,6 +189,8 @@ run_maven() {
     *-XX:+Use*GC*) ;; # a JVM refuses two collectors
     *) export MAVEN_OPTS="-XX:+UseParallelGC -XX:InitialRAMPercentage=6 ${MAVEN_OPTS:-}" ;;
   esac
+  # Like the lab's own classes, those of Maven and the compiler are not verified.
+  export MAVEN_OPTS="-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${MAVEN_OPTS:-}"
   # shellcheck disable=SC2086 # the words of LAB_MAVEN_OPTS are arguments
   exec mvn --batch-mode -Dstyle.color=never -Plaunch -Dquick -pl lab-shell/packaging/dist -am ${LAB_MAVEN_OPTS:-} package
 }

@@ -15,6 +15,8 @@
   <description>Lessons, and the engine that plays and checks them</description>
 
   <properties>
+    <test.lessons.forks>${test.forks}</test.lessons.forks>
+    <test.module.forks>${test.lessons.forks}</test.module.forks>
     <!-- The nodes need the processors, and C2 would take a tenth of them. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compilers>
   </properties>

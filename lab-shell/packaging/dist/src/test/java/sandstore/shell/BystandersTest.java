@@ -50,7 +50,6 @@ import sandstore.wire.DefiniteFailure;
  * user that it does not name as its target.
  */
 @Tag("slow")
-@Tag("serial")
 class BystandersTest {
   private static final String MINE = "a file of the user\n";
   private static final String NOTE = "\n# a note of the user\n";

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the launcher says when it cannot start the lab, and when and how it builds. */
 @Tag("slow")
-@Tag("serial")
 class LauncherTest {
   private static final Instant BUILT = Instant.parse("2025-01-01T00:00:00Z");
 

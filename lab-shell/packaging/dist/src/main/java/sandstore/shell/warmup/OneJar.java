@@ -5,20 +5,24 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -40,6 +44,9 @@ public final class OneJar {
 
   private static final Pattern LEGAL =
       Pattern.compile("(?i)(META-INF/(?!services/).*|[^/]*)(licen[cs]e|notice|copying).*");
+
+  /** Inflating takes most of the time. Each of these libraries is in memory whole. */
+  private static final int LIBRARIES_AT_ONCE = 3;
 
   private final JarOutputStream out;
   private final Set<String> written = new HashSet<>();
@@ -67,38 +74,56 @@ public final class OneJar {
       ByteArrayOutputStream text = new ByteArrayOutputStream();
       manifest.write(text);
       jar.write(JarFile.MANIFEST_NAME, text.toByteArray());
-      for (String path : System.getProperty("java.class.path").split(File.pathSeparator)) {
-        String library = Path.of(path).getFileName().toString().replaceFirst("\\.jar$", "");
-        if (Files.isDirectory(Path.of(path))) {
-          jar.addFolder(Path.of(path), library);
-        } else {
-          jar.addJar(Path.of(path), library);
+      Stream<Map<String, byte[]>> libraries =
+          Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+              .gather(Gatherers.mapConcurrent(LIBRARIES_AT_ONCE, path -> read(Path.of(path))));
+      for (var each = libraries.iterator(); each.hasNext(); ) {
+        for (Map.Entry<String, byte[]> file : each.next().entrySet()) {
+          jar.add(file.getKey(), file.getValue());
         }
       }
       jar.writeServices();
     }
   }
 
-  private void addJar(Path jar, String library) throws IOException {
+  /** Returns the files of a jar or a folder, under their names in the one jar. */
+  private static Map<String, byte[]> read(Path path) {
+    String library = path.getFileName().toString().replaceFirst("\\.jar$", "");
+    Map<String, byte[]> files = new LinkedHashMap<>();
+    BiConsumer<String, byte[]> keep =
+        (name, bytes) -> files.putIfAbsent(targetName(name, library), bytes);
+    try {
+      if (Files.isDirectory(path)) {
+        readFolder(path, keep);
+      } else {
+        readJar(path, keep);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return files;
+  }
+
+  private static void readJar(Path jar, BiConsumer<String, byte[]> keep) throws IOException {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         if (!entry.isDirectory()) {
           try (InputStream in = zip.getInputStream(entry)) {
-            add(targetName(entry.getName(), library), in.readAllBytes());
+            keep.accept(entry.getName(), in.readNBytes(Math.toIntExact(entry.getSize())));
           }
         }
       }
     }
   }
 
-  private void addFolder(Path folder, String library) throws IOException {
+  private static void readFolder(Path folder, BiConsumer<String, byte[]> keep) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(folder)) {
       files = all.filter(Files::isRegularFile).sorted().toList();
     }
     for (Path file : files) {
       String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
-      add(targetName(name, library), Files.readAllBytes(file));
+      keep.accept(name, Files.readAllBytes(file));
     }
   }
 
