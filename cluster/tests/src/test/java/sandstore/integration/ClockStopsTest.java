@@ -72,9 +72,8 @@ final class ClockStopsTest {
 
   @Test
   void aPutARepairAndAWorkloadSurviveStops() throws Exception {
-    // A busy machine can hold up the shared threads of the nodes for two or three seconds.
-    up(TestLab.withoutElections(home), "slow --suspect-after 8s");
-    stopMany(2, List.of(Work.PUT, Work.REPAIR), () -> Duration.ofMillis(8200));
+    up(TestLab.withoutElections(home), "slow");
+    stopMany(2, List.of(Work.PUT, Work.REPAIR), () -> Duration.ofMillis(3200));
     lab.ok(
         "unsafe readindex off; workload start registers --rate 20; nemesis start clock --seed 1 --for 3s");
     SchedulePlayer player = ChaosSession.of(lab.lab(), lab.cluster()).player().orElseThrow();

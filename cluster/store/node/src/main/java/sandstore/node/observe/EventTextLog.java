@@ -3,7 +3,10 @@ package sandstore.node.observe;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,6 +14,7 @@ import org.slf4j.event.Level;
 import sandstore.proto.Event;
 import sandstore.wire.clock.RealTime;
 import sandstore.wire.events.EventSampler;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Writes each event as a line into the node's log. The name of the logger is the subject of the
@@ -73,13 +77,24 @@ public final class EventTextLog implements EventReporter {
   }
 
   private final EventReporter next;
+  private final Executor loader;
   private final EventSampler<Subject> sampler = new EventSampler<>(TimeUnit.SECONDS.toNanos(1));
+
+  /** The lines that wait for {@link #loadDescriptors}, in order. */
+  private final List<Runnable> waiting = new ArrayList<>();
+
+  private boolean hasDescriptors;
 
   /**
    * @param next gets each event before the line is written
    */
   public EventTextLog(EventReporter next) {
+    this(next, task -> new DaemonThreads("descriptors").newThread(task).start());
+  }
+
+  EventTextLog(EventReporter next, Executor loader) {
     this.next = next;
+    this.loader = loader;
   }
 
   @Override
@@ -98,17 +113,44 @@ public final class EventTextLog implements EventReporter {
     }
     if (skipped >= 0) {
       String more = skipped == 0 ? "" : " (and " + skipped + " like it before)";
-      subject.log.atLevel(subject.level).log(line(event) + more);
+      write(subject, event, more);
     }
   }
 
-  private static String line(Event.Builder e) {
-    String sentence = EventLogLine.of(e);
-    return sentence.isEmpty() ? fields(e) : sentence;
+  private void write(Subject subject, Event.Builder event, String more) {
+    String sentence = EventLogLine.of(event);
+    Event whole = sentence.isEmpty() ? event.build() : Event.getDefaultInstance();
+    Runnable line =
+        () ->
+            subject
+                .log
+                .atLevel(subject.level)
+                .log((sentence.isEmpty() ? fields(whole) : sentence) + more);
+    if (!waiting.isEmpty()) {
+      waiting.add(line);
+    } else if (hasDescriptors || !sentence.isEmpty()) {
+      line.run();
+    } else {
+      waiting.add(line);
+      loader.execute(() -> loadDescriptors(whole));
+    }
+  }
+
+  /**
+   * The first call of {@link #fields} takes a quarter of a second, and seconds on a busy machine.
+   * Under the lock of this log or of its caller, it would stop the node's heartbeats for that long.
+   */
+  private void loadDescriptors(Event first) {
+    var _ = fields(first);
+    synchronized (this) {
+      hasDescriptors = true;
+      waiting.forEach(Runnable::run);
+      waiting.clear();
+    }
   }
 
   /** For example {@code repair_queued copies: 1 wanted: 3}. Slow, because it uses reflection. */
-  private static String fields(Event.Builder e) {
+  private static String fields(Event e) {
     int number = e.getKindCase().getNumber();
     FieldDescriptor field = Event.getDescriptor().findFieldByNumber(number);
     Message kind = (Message) e.getField(field);

@@ -26,7 +26,8 @@ final class EventTextLogTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger("sandstore.story");
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
   private final List<Event> passedOn = new ArrayList<>();
-  private final EventTextLog log = new EventTextLog(event -> passedOn.add(event.build()));
+  private final EventTextLog log =
+      new EventTextLog(event -> passedOn.add(event.build()), Runnable::run);
 
   @BeforeEach
   void listen() {
@@ -98,6 +99,26 @@ final class EventTextLogTest {
             "the voters are node1, the learners are node2, at entry 1",
             "node1 is registered with generation 1 and incarnation 4, at entry 3",
             "did not run for 900 ms: the machine was busy");
+  }
+
+  @Test
+  void noEventWaitsForTheDescriptorsAndTheLinesKeepTheirOrder() {
+    List<Runnable> loads = new ArrayList<>();
+    var slow = new EventTextLog(event -> passedOn.add(event.build()), loads::add);
+
+    slow.report(event().setRepairQueued(RepairQueued.newBuilder().setCopies(1)));
+    slow.report(event().setVoteCast(VoteCast.newBuilder().setTerm(2).setCandidate("node1")));
+    assertThat(passedOn).hasSize(2);
+    assertThat(reported()).isEmpty();
+
+    loads.getFirst().run();
+    slow.report(event().setRepairQueued(RepairQueued.newBuilder().setCopies(2)));
+    assertThat(loads).hasSize(1);
+    assertThat(reported())
+        .containsExactly(
+            "repair: repair_queued copies: 1",
+            "elections: votes for node1 in term 2",
+            "repair: repair_queued copies: 2");
   }
 
   @Test
