@@ -10,6 +10,7 @@ import sandstore.lab.view.EventFold;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.PassWriter;
+import sandstore.proto.ChunkTrashed;
 import sandstore.proto.ElectionStarted;
 import sandstore.proto.EntriesTruncated;
 import sandstore.proto.Event;
@@ -21,6 +22,7 @@ import sandstore.proto.NodeExited;
 import sandstore.proto.NodeRule;
 import sandstore.proto.NodeSpawned;
 import sandstore.proto.NodeState;
+import sandstore.proto.RepairDone;
 import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
 import sandstore.proto.TermAdvanced;
@@ -207,6 +209,32 @@ final class Story {
         full
             ? Event.newBuilder().setFaultSet(FaultSet.newBuilder().setNodeRule(rule))
             : Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setNodeRule(rule)));
+  }
+
+  /** Three disks get this limit, and backoff is off. */
+  Story limitsDisks(int chunksPerSecond) {
+    for (int n = 1; n <= 3; n++) {
+      NodeRule.Builder rule =
+          NodeRule.newBuilder()
+              .setNode("node" + n)
+              .setDiskLimit(chunksPerSecond)
+              .setUnsafeBackoff(true);
+      report("lab", Event.newBuilder().setFaultSet(FaultSet.newBuilder().setNodeRule(rule)));
+    }
+    return this;
+  }
+
+  Story measuresUsers(int ok, int retrying) {
+    Event.Builder event = Event.newBuilder();
+    event.getLoadMeasuredBuilder().setOk(ok).setRetrying(retrying).setSteadySeconds(1);
+    return report("lab", event);
+  }
+
+  /** The leader has replaced a copy of the node, which has then deleted its own. */
+  Story trashesSurplusCopy(int n) {
+    report("node1", Event.newBuilder().setRepairDone(RepairDone.getDefaultInstance()));
+    return report(
+        "node" + n, Event.newBuilder().setChunkTrashed(ChunkTrashed.getDefaultInstance()));
   }
 
   /** Flips bytes in the only chunk of /a. */

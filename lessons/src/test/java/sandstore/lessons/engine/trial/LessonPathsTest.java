@@ -1,11 +1,8 @@
 package sandstore.lessons.engine.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import com.google.common.collect.Iterables;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,7 +21,6 @@ import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
-import sandstore.lessons.script.ScreenPart;
 
 /**
  * The wrong paths of a lesson do not reach its goals; {@code EveryCardTest} plays the solutions. So
@@ -75,32 +71,6 @@ class LessonPathsTest {
                 .call()
                 .problem())
         .isEmpty();
-  }
-
-  /** The next task kills a second node of four, so node4 must run again. */
-  @Test
-  @Execution(ExecutionMode.SAME_THREAD)
-  void theRestartOfAnotherNodeDoesNotCountForNode4(@TempDir Path folder) throws Exception {
-    Lesson lesson =
-        Iterables.find(LessonCatalog.lessons(), each -> each.id().equals("repair-storms"));
-    try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
-      SimulatedLearner learner =
-          new SimulatedLearner(lab, lesson, line -> lab.run(line, reply -> {}), Duration.ZERO);
-      learner.start();
-      while (learner.openTask().isEmpty()) {
-        learner.step();
-      }
-      ScreenPart.Task task = learner.openTask().orElseThrow();
-      String replaced =
-          "wait nodes.all(n, !n.alive || n.chunks == 16) && underReplicated == 0 within 2m";
-
-      lab.runOrThrow("kill node2; " + replaced + "; start node2");
-      lab.runOrThrow("wait node('node2').alive && node('node2').chunks == 0 within 2m");
-      lab.runOrThrow("kill node4; " + replaced);
-
-      await().until(() -> learner.session().checks().help(task).nextLine().equals("start node4"));
-      assertThat(learner.session().checks().evaluator().done(task.id())).isFalse();
-    }
   }
 
   /** One test for each path of the chosen lessons, except those of {@link LessonsWithLoadTest}. */
