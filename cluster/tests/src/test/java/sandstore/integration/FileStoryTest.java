@@ -75,6 +75,9 @@ class FileStoryTest {
                   "disk %1$s full; WRITE; heal",
                   "corrupt %1$s CHUNK; scrub now; WRITE; wait corrupt == 0 within 60s"));
       Collections.shuffle(faults, random);
+      // After the other faults, chunks move. A damaged copy that is no longer listed stays until
+      // gc.
+      faults.sort(Comparator.comparing(fault -> !fault.contains("CHUNK")));
       Map<String, Integer> chunks = new TreeMap<>();
       lab.ok(write(lab, random, chunks));
       for (int i = 0; i < faults.size(); i++) {
