@@ -9,7 +9,8 @@ export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:+UseSerialGC -Xms1g"
 step() {
   local name=$1 result=passed TIMEFORMAT='%0R %0U %0S' elapsed user system
   shift
-  { time "$@" 2>&1 | tee "$logs/$name.log" || result=FAILED; } 2>"$logs/$name.time"
+  # Without the subshell, the time would include other steps that end meanwhile.
+  (time "$@" 2>&1 | tee "$logs/$name.log") 2>"$logs/$name.time" || result=FAILED
   read -r elapsed user system <"$logs/$name.time"
   printf '%-6s %7d %9d  %s\n' $result "$elapsed" $((user + system)) "$name" | tee -a "$logs/results"
 }
