@@ -14,10 +14,9 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,8 +27,10 @@ import sandstore.TestNodes;
 import sandstore.lab.card.Card;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.output.PathRedactor;
+import sandstore.lab.reply.JsonLines;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
+import tools.jackson.databind.JsonNode;
 
 /** Who may see the page, and who may act. */
 @Tag("slow")
@@ -109,17 +110,25 @@ final class PageAccessTest {
   /** The live frames up to the one that has a text, and the past frames. */
   private static String framesUpTo(String link, String text) throws IOException {
     StringBuilder seen = new StringBuilder();
+    String run = "";
+    List<Long> numbers = new ArrayList<>();
     try (var frames = new BufferedReader(new InputStreamReader(get(link, "/web/frames"), UTF_8))) {
       while (seen.indexOf(text) < 0) {
-        seen.append(Objects.requireNonNull(frames.readLine()));
+        String line = Objects.requireNonNull(frames.readLine());
+        seen.append(line);
+        JsonNode frame = JsonLines.MAPPER.readTree(line);
+        if (frame.has("run")) {
+          run = frame.get("run").asString();
+          numbers.clear();
+        }
+        if (frame.path("n").asLong(0) > 0) {
+          numbers.add(frame.get("n").asLong());
+        }
       }
     }
-    Matcher run = Pattern.compile("\"run\":\"([\\w-]{36})\"").matcher(seen);
-    String id = run.results().toList().getLast().group(1);
-    for (Matcher number = Pattern.compile("\"n\":(\\d+)").matcher(seen.toString());
-        number.find(); ) {
-      try (var past =
-          new GZIPInputStream(get(link, "/web/past?n=" + number.group(1) + "&run=" + id))) {
+    assertThat(numbers).isNotEmpty();
+    for (long number : numbers) {
+      try (var past = new GZIPInputStream(get(link, "/web/past?n=" + number + "&run=" + run))) {
         seen.append(new String(past.readAllBytes(), UTF_8));
       }
     }
